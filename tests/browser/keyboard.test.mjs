@@ -130,7 +130,9 @@ test(
     await figure.locator('.suggested').focus();
     await press(page, 'Enter');
     assert.equal(await outcome(figure), 'files-wiped');
-    assert.ok(await hasFocus(figure.locator('[data-action="unmount"][aria-checked="false"]')));
+    assert.ok(
+      await hasFocus(figure.locator('[data-action="claim-finalizer"][aria-checked="false"]')),
+    );
     await press(page, 'Space');
     assert.equal(await outcome(figure), 'ok');
   },

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { assertAccessible } from './accessibility.mjs';
-import { pathOf } from './figures.mjs';
+import { pathOf, unfoldFigures } from './figures.mjs';
 import { host, ready, repoPath, sample, site, test } from './harness.mjs';
 import {
   SETTLED,
@@ -325,6 +325,7 @@ for (const lesson of sample(['volumes', 'rollout', 'node-failure', 'pv-binding',
     `${lesson} continues in the playground`,
     { url: `/page/en/${lesson}/` },
     async ({ page }) => {
+      await unfoldFigures(page);
       const figure = page.locator(`#${lesson}`);
       for (let step = 0; step < 2; step++) await figure.locator('.suggested').first().click();
       const transcript = await figure.locator('.transcript').textContent();

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { openFigure, press, selectedFigures } from './figures.mjs';
-import { ready, repoPath, test } from './harness.mjs';
+import { repoPath, test } from './harness.mjs';
 
 const codeSpans = cell => [...cell.matchAll(/`([^`]+)`/g)].map(([, text]) => text);
 const rows = readFileSync(repoPath('docs/teaching.md'), 'utf8')
@@ -42,27 +42,6 @@ test(
             assert.ok(shown.includes(text), `${idea}: "${text}" in ${shown}`);
         }
       });
-    }
-  },
-);
-
-test(
-  'each step of the guide opens the playground where it has run',
-  { url: '/page/en/late-binding/' },
-  async ({ page }) => {
-    const links = await page
-      .locator('.prose a[href*="/playground/#"]')
-      .evaluateAll(links => links.map(link => link.href));
-    const results = [/session-1/, /working/, /mounter-/, /session-1 patched/];
-    assert.equal(links.length, results.length);
-    for (const [index, link] of links.entries()) {
-      await page.goto(link);
-      await ready(page);
-      await page.locator('.output > :last-child', { hasText: results[index] }).waitFor();
-      assert.equal(
-        await page.locator('.output > [data-status]:not([data-status="success"])').count(),
-        0,
-      );
     }
   },
 );

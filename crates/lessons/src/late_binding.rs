@@ -1,17 +1,17 @@
 //! The `late-binding` lesson. It follows [a guide to late binding in GKE Agent Sandbox][guide],
 //! which these modules call "the guide".
 //!
-//! Its three figures are [`cold_start`], [`warm_pool`] and [`steps`].
+//! Its figures show three scenarios: [`host_mount`], [`cold_start`] and [`steps`].
 //!
 //! [guide]: https://docs.cloud.google.com/filestore/docs/agent-sandbox-latebind
 
 pub mod cold_start;
 pub mod commands;
+pub mod host_mount;
 pub mod latency;
 pub mod matrix;
 pub mod steps;
 pub mod text;
-pub mod warm_pool;
 
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
@@ -33,8 +33,6 @@ pub trait Scenario: Sized {
 
     /// The figure's name in permalinks.
     const SLUG: &'static str;
-    /// What there is to discover, in the order in which it is taught.
-    const DISCOVERIES: &'static [Self::Discovery];
 
     /// Returns the state after these actions.
     fn replay(actions: &[Self::Action]) -> Self;

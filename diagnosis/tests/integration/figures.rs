@@ -3,7 +3,7 @@
 use tsunagu_figures::figure::HintStep;
 use tsunagu_figures::{self as figures, terminal};
 use tsunagu_lessons::late_binding::Scenario as _;
-use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun, GuideStep};
+use tsunagu_lessons::late_binding::steps::{GuideRun, Omission};
 use tsunagu_lessons::pv_binding::static_provisioning::Field;
 use tsunagu_lessons::quorum::{Plan, Preset};
 use tsunagu_lessons::rollout::{FigureState, Scenario, Setup, Target};
@@ -113,16 +113,16 @@ fn outage_and_sandbox_diagnoses_match_their_figures() {
         outage(outage::Example::ThreeSites, "site-a"),
         Some(Cause::NodeUnreachable)
     );
-    for deviation in Deviation::all() {
-        let code = GuideRun::permalink(&[deviation]);
+    for omission in Omission::ALL {
+        let code = GuideRun::permalink(&[omission]);
         // `kubectl get` does not show why a pod is terminating, so the cause may be unknown.
         let is_terminating = expect_output(&code).contains("Terminating");
         assert!(
             cause(&code).is_some_and(|cause| cause != Cause::Unknown || is_terminating),
-            "{deviation:?}"
+            "{omission:?}"
         );
     }
-    let skipped = GuideRun::permalink(&[Deviation::Skip(GuideStep::Unmount)]);
+    let skipped = GuideRun::permalink(&[Omission::Unmount]);
     assert!(expect_output(&skipped).contains("Terminating"));
     assert_eq!(cause(&GuideRun::permalink(&[])), Some(Cause::Healthy));
 }

@@ -4,10 +4,10 @@ use super::html::{between, figure_html};
 use std::collections::BTreeSet;
 use tsunagu_figures::terminal::{self, Terminal};
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun};
-use tsunagu_lessons::late_binding::{Scenario as _, warm_pool};
+use tsunagu_lessons::late_binding::Scenario as _;
+use tsunagu_lessons::late_binding::steps::{GuideRun, Omission};
 use tsunagu_lessons::volumes::{Cluster, Scene, Session, Settings};
-use tsunagu_lessons::{node_failure, permalink, reclaim, rollout};
+use tsunagu_lessons::{node_failure, reclaim, rollout};
 use tsunagu_model::time::TimingCase;
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 use tsunagu_site::lessons::figures;
@@ -124,11 +124,8 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ),
     ("has the original orders", &["uploads Bound pv-1"]),
     // late-binding
-    ("starts warm-3", &["warm-1 Running", "! warm-3 Running"]),
-    (
-        "deleted with its SandboxClaim",
-        &["! kind: SandboxClaim", "! warm-1"],
-    ),
+    ("using the user", &["warm-1 Running"]),
+    ("The pod has stopped", &["warm-1 Terminating"]),
     ("appeared in warm-1", &["warm-1 Running"]),
     ("Without HostToContainer", &["mountPropagation: None"]),
     ("Without force-shared", &["\"false\""]),
@@ -213,7 +210,7 @@ fn every_figure_agrees_with_its_panel() {
         .chain(rollout_states())
         .chain(reclaim_states())
         .chain(node_failure_states())
-        .chain(Deviation::all().map(|deviation| GuideRun::permalink(&[deviation])))
+        .chain(Omission::ALL.map(|omission| GuideRun::permalink(&[omission])))
     {
         checker.check(&code);
     }
@@ -299,27 +296,6 @@ fn node_failure_states() -> impl Iterator<Item = String> {
             })
         })
     })
-}
-
-#[test]
-fn a_claim_starts_a_replacement_pod_which_only_a_figure_with_a_pool_lists() {
-    let replacement = |slug| {
-        let link = permalink::create(
-            slug,
-            &vec![warm_pool::Action::Perform(warm_pool::Step::Claim)],
-        );
-        let (_, pods) = terminal::observe(&link)
-            .unwrap()
-            .unwrap()
-            .commands
-            .remove(0);
-        let row = pods.lines().find(|row| row.starts_with("warm-3"));
-        row.map(|row| row.contains("ContainerCreating"))
-    };
-    assert_eq!(
-        ["sandbox-claim", "host-mount"].map(replacement),
-        [Some(true), None]
-    );
 }
 
 #[test]

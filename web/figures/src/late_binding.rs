@@ -2,9 +2,9 @@
 //! can go wrong.
 
 pub mod cold_start;
+pub mod host_mount;
 pub mod steps;
 pub mod tables;
-pub mod warm_pool;
 
 mod session;
 mod volume;

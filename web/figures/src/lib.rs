@@ -90,10 +90,9 @@ pub const OUTAGE: Bundle = Bundle {
 pub const SANDBOX_QUORUM: Bundle = Bundle {
     name: "sandbox-quorum",
     figures: &[
+        late_binding::host_mount::UNMOUNT,
         late_binding::cold_start::FIGURE,
-        late_binding::warm_pool::CLAIM,
-        late_binding::warm_pool::HOST_MOUNT,
-        late_binding::warm_pool::FIGURE,
+        late_binding::host_mount::FIGURE,
         late_binding::steps::FIGURE,
         quorum::FIGURE,
         quorum::partition::FIGURE,
@@ -104,7 +103,7 @@ pub const SANDBOX_QUORUM: Bundle = Bundle {
     style: concat!(
         include_str!("late_binding/late_binding.css"),
         include_str!("late_binding/cold_start.css"),
-        include_str!("late_binding/warm_pool.css"),
+        include_str!("late_binding/host_mount.css"),
         include_str!("late_binding/steps.css"),
         include_str!("quorum/quorum.css"),
     ),

@@ -238,20 +238,6 @@ mod tests {
     }
 
     #[test]
-    fn a_pause_releases_a_mounted_pod_only_if_the_unmount_succeeds() {
-        use tsunagu_lessons::late_binding::Scenario;
-        use tsunagu_lessons::late_binding::warm_pool::{Action, Step, WarmPool};
-        let commands = |steps: &[Step]| {
-            let actions = Vec::from_iter(steps.iter().copied().map(Action::Perform));
-            terminal(&WarmPool::permalink(&actions)).behind.join("\n")
-        };
-        let mounted = commands(&[Step::Claim, Step::Mount, Step::Pause]);
-        assert_eq!(mounted.matches(" &&\n").count(), 2, "{mounted}");
-        assert_eq!(mounted.matches("kubectl patch").count(), 2);
-        assert!(!commands(&[Step::Claim, Step::Pause]).contains("umount"));
-    }
-
-    #[test]
     fn each_stage_has_its_csi_calls() {
         let calls = |actions: &[UserAction]| {
             let session =

@@ -3,7 +3,7 @@
 use tsunagu_engine::{course, prerender as play};
 use tsunagu_i18n::Lang;
 use tsunagu_playground_page::{PlaygroundProps, START_SCRIPT, STYLE, prerender, showcase};
-use tsunagu_protocol::{EXAMPLE, Permalink};
+use tsunagu_protocol::EXAMPLE;
 use tsunagu_site::page::App;
 use yew::{Html, html};
 
@@ -19,13 +19,6 @@ pub(crate) const APP: App = App {
     view: |name, lang| html! { <>{ screen(Some(name), true, lang) }<template>{ screen(None, true, lang) }</template></> },
     showcase: |lang| showcase(&play(EXAMPLE, &SHOWCASE, lang).1.view, lang),
     starts: course,
-    permalink: |start, lines| {
-        Permalink {
-            start,
-            steps: &play(start, lines, Lang::En).1.steps,
-        }
-        .to_string()
-    },
     style: STYLE,
     start_script: START_SCRIPT,
 };

@@ -3,8 +3,6 @@
 //! The text is Markdown in `web/site/articles/`. A link such as `[pods](term:pod)` marks a term,
 //! which gets the color of the elements with `data-term="pod"` in the figures.
 //!
-//! A link such as `[Run it](playground:2)` opens the playground after that many [`Lesson::steps`].
-//!
 //! A comment on a line of its own inserts generated content:
 //!
 //! | Comment | Content |
@@ -15,8 +13,6 @@
 
 use crate::SiteText;
 use crate::island::Island;
-use crate::page::App;
-use crate::paths::{self, TO_ROOT};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 use tsunagu_figures::figure::Figure;
 use tsunagu_figures::terminal::{self, Observe};
@@ -40,8 +36,6 @@ pub struct Lesson {
     pub rules: fn(Lang) -> Vec<RuleRow>,
     /// The reference tables that are computed from a simulator.
     pub tables: &'static [Table],
-    /// The commands of each step, in the playground's scenario that is named after the lesson.
-    pub steps: &'static [&'static [&'static str]],
 }
 
 /// A table that an article can insert by name.
@@ -89,17 +83,8 @@ impl Lesson {
     }
 
     /// Renders the article without its title, as the parts before and after `<!-- next -->`.
-    pub(crate) fn view(&self, playground: Option<App>, lang: Lang) -> [Html; 2] {
-        let link = |steps: usize| {
-            let code =
-                playground.map(|app| (app.permalink)(self.slug, &self.steps[..steps].concat()));
-            format!(
-                "{TO_ROOT}{}#{}",
-                paths::playground(lang),
-                code.unwrap_or_default()
-            )
-        };
-        let html = to_html(self.split(lang).1, link, lang);
+    pub(crate) fn view(&self, lang: Lang) -> [Html; 2] {
+        let html = to_html(self.split(lang).1, lang);
         let (body, reference) = html.split_once("<!-- next -->").unwrap_or((&html, ""));
         let appendix = |section: &str| {
             let (title, content) = section.split_once("</h2>")?;
@@ -151,28 +136,21 @@ pub(crate) fn island(figure: &'static Figure, observe: Option<Observe>, lang: La
     }
 }
 
-fn to_html(markdown: &str, playground: impl Fn(usize) -> String, lang: Lang) -> String {
-    let (mut end_tag, mut ends_clause) = (None, false);
+fn to_html(markdown: &str, lang: Lang) -> String {
+    let (mut is_in_term, mut ends_clause) = (false, false);
     let events = Parser::new_ext(markdown, Options::ENABLE_TABLES).filter_map(|event| {
         match &event {
             Event::Start(Tag::Link { dest_url, .. }) => {
-                let (start, end) = match dest_url.split_once(':') {
+                if let Some(term) = dest_url.strip_prefix("term:") {
+                    is_in_term = true;
                     // It takes the focus, so that a tap works like pointing.
-                    Some(("term", term)) => (
-                        format!(r#"<span data-term="{term}" tabindex="-1">"#),
-                        "</span>",
-                    ),
-                    Some(("playground", steps)) => {
-                        let url = playground(steps.parse().expect("a number of steps"));
-                        (format!(r#"<a href="{url}">"#), "</a>")
-                    }
-                    _ => return Some(event),
-                };
-                end_tag = Some(end);
-                return Some(Event::InlineHtml(start.into()));
+                    let tag = format!(r#"<span data-term="{term}" tabindex="-1">"#);
+                    return Some(Event::InlineHtml(tag.into()));
+                }
             }
-            Event::End(TagEnd::Link) if end_tag.is_some() => {
-                return end_tag.take().map(|tag| Event::InlineHtml(tag.into()));
+            Event::End(TagEnd::Link) if is_in_term => {
+                is_in_term = false;
+                return Some(Event::InlineHtml("</span>".into()));
             }
             Event::Text(text) => ends_clause = text.ends_with(['。', '、']),
             // Browsers would show this line break as a space.

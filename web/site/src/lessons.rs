@@ -46,7 +46,6 @@ pub const LESSONS: &[Lesson] = &[
         article: article!("volumes"),
         thumbnail: include_str!("../thumbnails/volumes.svg"),
         question: SiteText::VolumesQuestion,
-        steps: &[],
         rules: rules!(
             tsunagu_model::volume::Rule::ALL,
             tsunagu_lessons::volumes::text::rule
@@ -58,7 +57,6 @@ pub const LESSONS: &[Lesson] = &[
         article: article!("rollout"),
         thumbnail: include_str!("../thumbnails/rollout.svg"),
         question: SiteText::RolloutQuestion,
-        steps: &[],
         rules: rules!(
             &[
                 Rule::AttachedElsewhere,
@@ -77,7 +75,6 @@ pub const LESSONS: &[Lesson] = &[
         article: article!("node-failure"),
         thumbnail: include_str!("../thumbnails/node-failure.svg"),
         question: SiteText::NodeFailureQuestion,
-        steps: &[],
         rules: rules!(&WAIT_RULES, tsunagu_cluster_text::rule),
         tables: &[Table {
             name: "combinations",
@@ -89,7 +86,6 @@ pub const LESSONS: &[Lesson] = &[
         article: article!("pv-binding"),
         thumbnail: include_str!("../thumbnails/pv-binding.svg"),
         question: SiteText::PvBindingQuestion,
-        steps: &[],
         rules: pv_binding_rules,
         tables: &[],
     },
@@ -98,7 +94,6 @@ pub const LESSONS: &[Lesson] = &[
         article: article!("reclaim"),
         thumbnail: include_str!("../thumbnails/reclaim.svg"),
         question: SiteText::ReclaimQuestion,
-        steps: &[],
         rules: rules!(
             &[
                 Rule::ClaimInUse,
@@ -114,25 +109,6 @@ pub const LESSONS: &[Lesson] = &[
         article: article!("late-binding"),
         thumbnail: include_str!("../thumbnails/late-binding.svg"),
         question: SiteText::LateBindingQuestion,
-        steps: &[
-            &["kubectl apply -f app.yaml", "kubectl get pods"],
-            &[
-                "kubectl apply -f claim.yaml",
-                "kubectl get sandboxclaims,pods",
-            ],
-            &[
-                "sh bind.sh session-1",
-                "kubectl logs $(kubectl get sandboxclaim session-1 -o jsonpath='{.status.sandbox.name}')",
-            ],
-            &[
-                "kubectl delete sandboxclaim session-1 --wait=false",
-                // Without the unmount, removing the finalizer would delete the files.
-                concat!(
-                    "sh on-node.sh session-1 'rm .ready && sleep 1 && umount data' && ",
-                    r#"kubectl patch sandboxclaim session-1 --type=merge -p '{"metadata":{"finalizers":null}}'"#
-                ),
-            ],
-        ],
         rules: rules!(
             tsunagu_model::sandbox::Rule::ALL,
             tsunagu_lessons::late_binding::text::sandbox::rule
@@ -157,7 +133,6 @@ pub const LESSONS: &[Lesson] = &[
         article: article!("quorum"),
         thumbnail: include_str!("../thumbnails/quorum.svg"),
         question: SiteText::QuorumQuestion,
-        steps: &[],
         rules: rules!(
             tsunagu_model::quorum::Rule::ALL,
             tsunagu_lessons::quorum::text::rule
@@ -182,7 +157,6 @@ pub const LESSONS: &[Lesson] = &[
         article: article!("outage"),
         thumbnail: include_str!("../thumbnails/outage.svg"),
         question: SiteText::OutageQuestion,
-        steps: &[],
         rules: rules!(
             tsunagu_lessons::outage::Rule::ALL,
             tsunagu_lessons::outage::text::rule

@@ -57,8 +57,6 @@ pub struct App {
     pub showcase: fn(Lang) -> Html,
     /// Returns its starts, in the order of the course.
     pub starts: fn(Lang) -> Rc<[Listing]>,
-    /// Returns the URL fragment that opens the scenario with this name, after these commands.
-    pub permalink: fn(&str, &[&str]) -> String,
     /// Its CSS.
     pub style: &'static str,
     /// The JavaScript that starts it, as for [`Site::script`].
@@ -237,7 +235,7 @@ impl Site<'_> {
                 &challenges,
                 lang,
             ),
-            Page::Lesson(index) => content::lesson(index, self.playground, &challenges, lang),
+            Page::Lesson(index) => content::lesson(index, &challenges, lang),
             Page::Rules => content::rules(lang),
             Page::Playground(start) => content::playground(
                 app.map(|app| (app.view)(start.map_or(INTRO, |it| &it.name), lang)),

@@ -4,9 +4,9 @@
 use crate::Expected;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::cold_start::Race;
+use tsunagu_lessons::late_binding::host_mount::{HostMount, Setting};
 use tsunagu_lessons::late_binding::latency::Basis;
 use tsunagu_lessons::late_binding::steps::{GuideRun, Stage};
-use tsunagu_lessons::late_binding::warm_pool::{Setting, WarmPool};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::sandbox::MountView;
 use tsunagu_model::sandbox::presets::{POD, VOLUME};
@@ -27,10 +27,8 @@ pub(crate) fn cold_start(body: &str) -> Result<Expected, LinkError> {
     for (side, phases) in [("cold", &race.cold), ("warm", &race.warm)] {
         let rows = format!("[data-side={side}] li");
         let estimates = phases.iter().filter(|phase| phase.basis == Basis::Estimate);
-        let links = phases.iter().filter_map(|phase| phase.url);
         expected.count(&rows, phases.len());
         expected.count(format!("{rows}.estimate"), estimates.count());
-        expected.count(format!("{rows} a"), links.count());
         if !race.is_started {
             continue;
         }
@@ -48,64 +46,38 @@ pub(crate) fn cold_start(body: &str) -> Result<Expected, LinkError> {
     Ok(expected)
 }
 
-pub(crate) fn warm_pool(figure: &str, body: &str) -> Result<Expected, LinkError> {
-    let (state, mut expected) = replay_link::<WarmPool>(body)?;
-    let world = &state.world;
-    for setting in Setting::ALL {
-        let (name, is_on): (&str, _) = (setting.into(), setting.is_on(world.template()));
-        expected.count(
-            format!("[data-action={name}][aria-checked={is_on}]"),
-            figure == "warm-pool",
-        );
-    }
-    if figure != "host-mount" {
-        expected.count(".pool [data-pod]", world.pool().replicas as usize);
-        for id in state.pool_members() {
-            let (name, is_running) = (world.pod_name(id), world.is_running(world.pod(id)));
-            expected.one(format!(
-                ".pool [data-pod={name}][data-running={is_running}]"
-            ));
-        }
-    }
-    if figure == "sandbox-claim" {
-        let pod = state.pod().map(|id| format!("={}", world.pod_name(id)));
-        expected.count(
-            format!(".claimed [data-pod{}]", pod.as_deref().unwrap_or("")),
-            pod.is_some(),
-        );
-        return Ok(expected);
-    }
-    expected.count(
-        ".storage .file li",
-        world.volume(VOLUME).files().min(3) as usize,
-    );
-    let Some(id) = state.pod() else {
-        expected.none(".sandbox[data-pod], .entry.present");
-        return Ok(expected);
-    };
-    let pod = world.pod(id);
-    expected.one(format!(".sandbox[data-pod={}]", world.pod_name(id)));
+pub(crate) fn host_mount(figure: &str, body: &str) -> Result<Expected, LinkError> {
+    let (state, mut expected) = replay_link::<HostMount>(body)?;
+    let (world, pod) = (&state.world, state.world.pod(POD));
+    expected.count(".file li span", world.volume(VOLUME).files() as usize);
+    expected.count(".session.stopped", !world.is_running(pod));
     expected.count(".host .mount.present", pod.mounts.len());
-    expected.count(".host .ready.present", pod.has_ready_file);
     expected.count(
         ".sandbox .mount.present",
         matches!(world.mount_view(pod), MountView::Volume(_)),
     );
-    expected.count(".sandbox .ready.present", world.sees_ready_file(pod));
+    if figure == HostMount::SLUG {
+        for setting in Setting::ALL {
+            let (name, is_on): (&str, _) = (setting.into(), setting.is_on(world.template()));
+            expected.one(format!("[data-action={name}][aria-checked={is_on}]"));
+        }
+        expected.count(".host .ready.present", pod.has_ready_file);
+        expected.count(".sandbox .ready.present", world.sees_ready_file(pod));
+    }
     Ok(expected)
 }
 
 pub(crate) fn steps(body: &str) -> Result<Expected, LinkError> {
     let (run, mut expected) = replay_link::<GuideRun>(body)?;
     for frame in &run.frames {
+        if matches!(frame.stage, Stage::PodFinalizer | Stage::Mount) {
+            continue;
+        }
         let row = format!("[data-stage={}]", frame.stage.as_str());
         let world = &frame.world;
         expected.count(
-            format!(
-                "{row} [aria-checked={}]",
-                run.performs(frame.stage) != (frame.stage == Stage::Drain)
-            ),
-            frame.stage.deviation().is_some(),
+            format!("{row} [aria-checked={}]", run.performs(frame.stage)),
+            frame.stage.omission().is_some(),
         );
         let files = world.volume(VOLUME).files();
         expected.none(format!("{row} .volume:not([data-files='{files}'])"));

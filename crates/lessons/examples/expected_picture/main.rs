@@ -75,7 +75,7 @@ fn expected_picture(link: &str) -> Result<Expected, LinkError> {
         "two-clusters" => quorum::two_clusters(body),
         "placement" => quorum::placement(body),
         "cold-start" => late_binding::cold_start(body),
-        "sandbox-claim" | "host-mount" | "warm-pool" => late_binding::warm_pool(figure, body),
+        "unmount" | "host-mount" => late_binding::host_mount(figure, body),
         "late-binding" => late_binding::steps(body),
         _ => volumes::expected(Scene::from_slug(figure).ok_or(LinkError::NotALink)?, body),
     }

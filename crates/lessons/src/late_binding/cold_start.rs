@@ -94,7 +94,6 @@ impl Scenario for Race {
     type Discovery = Conditions;
 
     const SLUG: &'static str = "cold-start";
-    const DISCOVERIES: &'static [Conditions] = &Conditions::ALL;
 
     fn replay(actions: &[Conditions]) -> Race {
         let conditions = actions.last().copied().unwrap_or_default();

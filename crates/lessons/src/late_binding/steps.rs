@@ -2,29 +2,26 @@
 //! ("the guide") from start to finish.
 //!
 //! One session works on a volume and pauses, and the next resumes with that volume in another pod.
-//! Any step can be skipped, and the node can be drained halfway.
+//! One step can be skipped.
 //!
 //! Controllers act immediately, with one exception. A container whose agent is still working gets
 //! its grace period, and the next session starts before that period ends.
 
 use super::{Scenario, mount_command, ready_command};
-use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
-use tsunagu_model::Model;
-use tsunagu_model::names::{Name, NodeId};
+use strum::{IntoStaticStr, VariantArray};
+use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::presets::{self, POD, SESSION, VOLUME};
 use tsunagu_model::sandbox::{
     Agent, Cascade, ClaimId, ClaimSpec, Command, Event, PodId, Rule, Violation, VolumeSpec, World,
 };
+use tsunagu_model::{Model, variants};
 
-/// A step of the orchestrator, in order.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, IntoStaticStr,
-)]
+/// A step of the orchestrator.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
-pub enum GuideStep {
+pub enum Stage {
     /// Creates the SandboxClaim with a finalizer.
     ClaimFinalizer,
     /// Adds a finalizer to the pod.
@@ -33,78 +30,54 @@ pub enum GuideStep {
     Mount,
     /// Writes `.ready`, which signals the agent to start.
     Ready,
-    /// Stops the agent at the end of the session. The guide omits this step.
+    /// Deletes the first session's SandboxClaim.
+    Pause,
+    /// Stops the agent. The guide omits this step.
     StopAgent,
     /// Runs `umount -l`, as the guide does.
     Unmount,
     /// Removes the finalizers, so that the pod is deleted.
     Release,
-}
-
-/// A difference from the correct run. Each has a switch in the figure.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum Deviation {
-    /// A step is skipped.
-    Skip(GuideStep),
-    /// The node is drained while the agent is working.
-    Drain,
-}
-
-impl Deviation {
-    /// Returns all deviations.
-    pub fn all() -> impl Iterator<Item = Deviation> {
-        Stage::ALL.into_iter().filter_map(Stage::deviation)
-    }
-}
-
-/// A row of the timeline.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stage {
-    /// The orchestrator performs a step, unless it is skipped.
-    Step(GuideStep),
-    /// The node is drained, if the run has that deviation.
-    Drain,
-    /// The first session's SandboxClaim is deleted.
-    Pause,
-    /// The next session starts with the same volume.
+    /// Starts the next session with the same volume.
     Resume,
 }
 
 impl Stage {
     /// All stages, in order.
-    pub const ALL: [Stage; 10] = [
-        Stage::Step(GuideStep::ClaimFinalizer),
-        Stage::Step(GuideStep::PodFinalizer),
-        Stage::Step(GuideStep::Mount),
-        Stage::Step(GuideStep::Ready),
-        Stage::Drain,
-        Stage::Pause,
-        Stage::Step(GuideStep::StopAgent),
-        Stage::Step(GuideStep::Unmount),
-        Stage::Step(GuideStep::Release),
-        Stage::Resume,
-    ];
-
-    /// Returns the deviation that is possible at this stage.
-    #[must_use]
-    pub const fn deviation(self) -> Option<Deviation> {
-        match self {
-            Stage::Step(step) => Some(Deviation::Skip(step)),
-            Stage::Drain => Some(Deviation::Drain),
-            Stage::Pause | Stage::Resume => None,
-        }
-    }
+    pub const ALL: [Stage; 9] = variants();
 
     /// Returns the name used in `data-*` attributes.
     #[must_use]
     pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// Returns the omission of this stage, if the reader can skip it.
+    #[must_use]
+    pub const fn omission(self) -> Option<Omission> {
         match self {
-            Stage::Step(step) => step.into(),
-            Stage::Drain => "drain",
-            Stage::Pause => "pause",
-            Stage::Resume => "resume",
+            Stage::ClaimFinalizer => Some(Omission::ClaimFinalizer),
+            Stage::StopAgent => Some(Omission::StopAgent),
+            Stage::Unmount => Some(Omission::Unmount),
+            Stage::Release => Some(Omission::Release),
+            _ => None,
         }
     }
+}
+
+/// A [`Stage`] that is skipped.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, VariantArray)]
+#[allow(missing_docs, reason = "the stages document the variants")]
+pub enum Omission {
+    ClaimFinalizer,
+    StopAgent,
+    Unmount,
+    Release,
+}
+
+impl Omission {
+    /// All omissions, in the order of their stages.
+    pub const ALL: [Omission; 4] = variants();
 }
 
 /// The result of a run.
@@ -119,12 +92,6 @@ pub enum Outcome {
     /// Two pods could write to the volume at the same time.
     #[strum(serialize = "concurrent-writers")]
     ConcurrentWriters,
-    /// The first session's work never reached the volume.
-    #[strum(serialize = "work-lost")]
-    WorkLost,
-    /// The first session never started working.
-    #[strum(serialize = "never-started")]
-    NeverStarted,
     /// The first session's SandboxClaim and pod are never removed.
     #[strum(serialize = "never-terminates")]
     NeverTerminates,
@@ -144,8 +111,8 @@ pub struct Frame {
 /// A run of the guide's steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GuideRun {
-    /// How the run differs from the correct one.
-    pub deviations: BTreeSet<Deviation>,
+    /// The stage that is skipped, if any.
+    pub omission: Option<Omission>,
     /// One frame for each of [`Stage::ALL`].
     pub frames: [Frame; Stage::ALL.len()],
 }
@@ -157,7 +124,7 @@ impl GuideRun {
     /// Returns whether a stage takes place in this run.
     #[must_use]
     pub fn performs(&self, stage: Stage) -> bool {
-        is_performed(stage, &self.deviations)
+        is_performed(stage, self.omission)
     }
 
     /// Returns the state at the end of the run.
@@ -189,62 +156,24 @@ impl GuideRun {
             Outcome::FilesWiped
         } else if has_violation(Violation::ConcurrentWriters(VOLUME)) {
             Outcome::ConcurrentWriters
-        } else if has_violation(Violation::WorkingOutsideVolume(POD)) {
-            Outcome::WorkLost
-        } else if !end.volume(VOLUME).written_by.contains(&POD) {
-            Outcome::NeverStarted
         } else if end.claims().first().is_some_and(|claim| !claim.removed) {
             Outcome::NeverTerminates
         } else {
             Outcome::FilesKept
         }
     }
-
-    /// Returns the deviation that explains the outcome, or `None` for the correct run. If the files
-    /// were kept although the pod finalizer was skipped, returns that harmless deviation.
-    #[must_use]
-    pub fn cause(&self) -> Option<Deviation> {
-        use Deviation::{Drain, Skip};
-        let candidates: &[Deviation] = match self.outcome() {
-            Outcome::FilesWiped => &[
-                Drain,
-                Skip(GuideStep::ClaimFinalizer),
-                Skip(GuideStep::Unmount),
-            ],
-            Outcome::ConcurrentWriters => &[Skip(GuideStep::Unmount), Skip(GuideStep::StopAgent)],
-            Outcome::WorkLost => &[Skip(GuideStep::Mount)],
-            Outcome::NeverStarted => &[Skip(GuideStep::Ready)],
-            Outcome::NeverTerminates => &[Skip(GuideStep::Release)],
-            Outcome::FilesKept => &[Skip(GuideStep::PodFinalizer)],
-        };
-        candidates
-            .iter()
-            .copied()
-            .find(|deviation| self.deviations.contains(deviation))
-    }
 }
 
 impl Scenario for GuideRun {
-    /// Toggles a deviation.
-    type Action = Deviation;
-    /// The effect of one deviation, with no other.
-    type Discovery = Deviation;
+    /// Skips a stage instead of any other or, if it is skipped, performs it again.
+    type Action = Omission;
+    type Discovery = Omission;
 
     const SLUG: &'static str = super::SLUG;
-    const DISCOVERIES: &'static [Deviation] = &[
-        Deviation::Skip(GuideStep::Unmount),
-        Deviation::Skip(GuideStep::StopAgent),
-        Deviation::Skip(GuideStep::PodFinalizer),
-        Deviation::Drain,
-    ];
 
-    fn replay(actions: &[Deviation]) -> GuideRun {
-        let mut deviations = BTreeSet::new();
-        for &deviation in actions {
-            if !deviations.remove(&deviation) {
-                deviations.insert(deviation);
-            }
-        }
+    fn replay(actions: &[Omission]) -> GuideRun {
+        let toggle = |current, &clicked| (current != Some(clicked)).then_some(clicked);
+        let omission = actions.iter().fold(None, toggle);
         let mut runner = Runner {
             world: presets::warm_world(),
             events: Vec::new(),
@@ -256,25 +185,21 @@ impl Scenario for GuideRun {
                 bypass: true,
             });
         }
-        let frames = Stage::ALL.map(|stage| runner.run(stage, is_performed(stage, &deviations)));
-        GuideRun { deviations, frames }
+        let frames = Stage::ALL.map(|stage| runner.run(stage, is_performed(stage, omission)));
+        GuideRun { omission, frames }
     }
 
     fn outcome_slug(&self) -> &'static str {
         self.outcome().into()
     }
 
-    fn shows(&self, deviation: Deviation) -> bool {
-        self.deviations.len() == 1 && self.deviations.contains(&deviation)
+    fn shows(&self, omission: Omission) -> bool {
+        self.omission == Some(omission)
     }
 }
 
-fn is_performed(stage: Stage, deviations: &BTreeSet<Deviation>) -> bool {
-    match stage {
-        Stage::Step(step) => !deviations.contains(&Deviation::Skip(step)),
-        Stage::Drain => deviations.contains(&Deviation::Drain),
-        Stage::Pause | Stage::Resume => true,
-    }
+fn is_performed(stage: Stage, omission: Option<Omission>) -> bool {
+    omission.is_none() || stage.omission() != omission
 }
 
 /// Runs the orchestrator's steps and the controllers that react to them.
@@ -314,34 +239,25 @@ impl Runner {
     fn run(&mut self, stage: Stage, is_performed: bool) -> Frame {
         match stage {
             // Skipping this step omits only the finalizer.
-            Stage::Step(GuideStep::ClaimFinalizer) => self.create_claim(is_performed),
+            Stage::ClaimFinalizer => self.create_claim(is_performed),
             _ if !is_performed => {}
-            Stage::Step(GuideStep::PodFinalizer) => {
-                self.try_apply(&Command::AddFinalizer { pod: POD })
-            }
-            Stage::Step(GuideStep::Mount) => self.try_apply(&mount_command(POD)),
-            Stage::Step(GuideStep::Ready) => {
+            Stage::PodFinalizer => self.try_apply(&Command::AddFinalizer { pod: POD }),
+            Stage::Mount => self.try_apply(&mount_command(POD)),
+            Stage::Ready => {
                 self.try_apply(&ready_command(POD));
                 self.run_due_actions();
                 self.try_apply(&Command::Write { pod: POD });
-            }
-            Stage::Drain => {
-                let node = self.world.pod(POD).node.unwrap_or(NodeId::from_index(0));
-                self.try_apply(&Command::Drain { node });
-                // The orchestrator does not expect the eviction, so it does not unmount the volume
-                // within the grace period.
-                self.try_apply(&Command::Settle);
             }
             Stage::Pause => self.try_apply(&Command::DeleteClaim {
                 claim: SESSION,
                 cascade: Cascade::Background,
             }),
-            Stage::Step(GuideStep::StopAgent) => self.try_apply(&Command::StopAgent { pod: POD }),
-            Stage::Step(GuideStep::Unmount) => self.try_apply(&Command::Unmount {
+            Stage::StopAgent => self.try_apply(&Command::StopAgent { pod: POD }),
+            Stage::Unmount => self.try_apply(&Command::Unmount {
                 pod: POD,
                 lazy: true,
             }),
-            Stage::Step(GuideStep::Release) => {
+            Stage::Release => {
                 self.try_apply(&Command::RemoveFinalizers { claim: SESSION });
                 // A SandboxClaim without a finalizer is already gone, but its pod is not.
                 self.try_apply(&Command::RemovePodFinalizer { pod: POD });
@@ -403,87 +319,40 @@ impl Runner {
 mod tests {
     use super::*;
 
-    /// Returns a run for each combination of deviations.
-    fn all_runs() -> impl Iterator<Item = GuideRun> {
-        (0..(1 << Deviation::all().count())).map(|mask: u32| {
-            let deviations: Vec<Deviation> = Deviation::all()
-                .enumerate()
-                .filter(|&(bit, _)| (mask & (1u32 << bit)) != 0)
-                .map(|(_, deviation)| deviation)
-                .collect();
-            GuideRun::replay(&deviations)
-        })
-    }
-
     #[test]
-    fn each_deviation_has_the_expected_outcome() {
-        assert_eq!(GuideRun::replay(&[]).outcome(), Outcome::FilesKept);
-        for deviation in Deviation::all() {
-            let expected = match deviation {
-                Deviation::Skip(GuideStep::ClaimFinalizer | GuideStep::Unmount)
-                | Deviation::Drain => Outcome::FilesWiped,
-                Deviation::Skip(GuideStep::PodFinalizer) => Outcome::FilesKept,
-                Deviation::Skip(GuideStep::Mount) => Outcome::WorkLost,
-                Deviation::Skip(GuideStep::Ready) => Outcome::NeverStarted,
-                Deviation::Skip(GuideStep::StopAgent) => Outcome::ConcurrentWriters,
-                Deviation::Skip(GuideStep::Release) => Outcome::NeverTerminates,
-            };
+    fn the_next_session_resumes_in_another_pod_with_the_files_that_are_left() {
+        let all_files = INITIAL_FILES + 1;
+        for (omitted, outcome, files) in [
+            (None, Outcome::FilesKept, all_files),
+            (Some(Omission::ClaimFinalizer), Outcome::FilesWiped, 0),
+            (
+                Some(Omission::StopAgent),
+                Outcome::ConcurrentWriters,
+                all_files,
+            ),
+            (Some(Omission::Unmount), Outcome::FilesWiped, 0),
+            (Some(Omission::Release), Outcome::NeverTerminates, all_files),
+        ] {
+            let run = GuideRun::replay(omitted.as_slice());
+            let (end, next) = (run.final_state(), run.next_pod());
             assert_eq!(
-                GuideRun::replay(&[deviation]).outcome(),
-                expected,
-                "{deviation:?}"
+                (run.outcome(), end.volume(VOLUME).files()),
+                (outcome, files)
             );
-        }
-    }
-
-    #[test]
-    fn next_session_resumes_in_another_pod_with_the_remaining_files() {
-        for run in all_runs() {
-            let deviations = &run.deviations;
+            assert!(next != POD && end.pod(next).works_in(VOLUME), "{omitted:?}");
             for frame in &run.frames {
-                assert_eq!(frame.world.violated_invariant(), None, "{deviations:?}");
+                assert_eq!(frame.world.violated_invariant(), None, "{omitted:?}");
             }
-            let files = match run.outcome() {
-                Outcome::FilesWiped => 0,
-                _ if run.performs(Stage::Step(GuideStep::Mount))
-                    && run.performs(Stage::Step(GuideStep::Ready)) =>
-                {
-                    INITIAL_FILES + 1
-                }
-                _ => INITIAL_FILES,
-            };
-            let end = run.final_state();
-            assert_eq!(end.volume(VOLUME).files(), files, "{deviations:?}");
-            let next = run.next_pod();
-            assert!(
-                next != POD && end.pod(next).works_in(VOLUME),
-                "{deviations:?}"
-            );
         }
     }
 
     #[test]
-    fn every_combination_of_deviations_has_a_cause() {
-        for run in all_runs() {
-            assert_eq!(
-                run.cause().is_none(),
-                run.deviations.is_empty(),
-                "{:?}",
-                run.deviations
-            );
-        }
-    }
-
-    #[test]
-    fn switches_are_independent() {
-        let [mount, unmount] = [GuideStep::Mount, GuideStep::Unmount].map(Deviation::Skip);
+    fn only_one_stage_is_skipped_at_a_time() {
+        use Omission::{Release, Unmount};
         assert_eq!(
-            GuideRun::replay(&[mount, unmount]).deviations,
-            [mount, unmount].into()
+            GuideRun::replay(&[Unmount, Release]).omission,
+            Some(Release)
         );
-        assert_eq!(
-            GuideRun::replay(&[mount, unmount, mount]).deviations,
-            [unmount].into()
-        );
+        assert_eq!(GuideRun::replay(&[Unmount, Unmount]).omission, None);
     }
 }

@@ -1,21 +1,11 @@
-//! The text of the `late-binding` lesson, with one module for each figure.
+//! The text of the `late-binding` lesson, with one module for each scenario.
 
 pub mod cold_start;
+pub mod host_mount;
 pub mod sandbox;
 pub mod steps;
-pub mod warm_pool;
 
-use crate::Verdict;
 use tsunagu_i18n::texts;
-
-/// The sentences that every figure of the lesson shows.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Captions {
-    /// The verdict on the current state.
-    pub verdict: Verdict,
-    /// The sentence that sums up the figure.
-    pub takeaway: &'static str,
-}
 
 texts! {
     /// Headings and cells of the reference tables.

@@ -7,8 +7,8 @@ use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::cold_start::Race;
-use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun, GuideStep};
-use tsunagu_lessons::late_binding::warm_pool::WarmPool;
+use tsunagu_lessons::late_binding::host_mount::HostMount;
+use tsunagu_lessons::late_binding::steps::{GuideRun, Omission};
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::volumes::{NODE_A, Scene, Session, Settings, UserAction};
 use tsunagu_lessons::{node_failure, outage, pv_binding, quorum, reclaim, rollout};
@@ -114,7 +114,7 @@ proptest! {
             }
             let _ = outage::state::Scene::Full.parse_permalink(body);
             let _ = Race::parse_permalink(body);
-            let _ = WarmPool::parse_permalink(body);
+            let _ = HostMount::parse_permalink(body).map(|it| HostMount::replay(&it));
             let _ = GuideRun::parse_permalink(body);
             let _ = node_failure::Scene::ALL.map(|scene| scene.parse_permalink(body));
             let _ = node_failure::unreachable::parse_permalink(body);
@@ -207,7 +207,7 @@ fn figure_encodings_are_stable() {
             reclaim::UserAction::ToggleClaim,
             reclaim::UserAction::TogglePod,
         ]),
-        GuideRun::permalink(&[Deviation::Skip(GuideStep::Unmount)]),
+        GuideRun::permalink(&[Omission::Unmount]),
         quorum::Plan::from_preset(quorum::Preset::TwoSites)
             .permalink(&[tsunagu_model::quorum::Command::Fail(vpn)]),
         outage::state::Scene::Full.permalink(&outage),
@@ -222,7 +222,7 @@ fn figure_encodings_are_stable() {
         "v1.node-failure.AQAAAMDPJADAyFA.d2feba",
         "v1.pv-binding.AgEDMjBHAgI.8827a7",
         "v1.reclaim.AgAB.8b1e62",
-        "v1.late-binding.AQAF.b6a2ee",
+        "v1.late-binding.AQI.899a5b",
         "v1.quorum.AAABAGToBwABAAQ.b922eb",
         "v1.outage.AQEEaHYtYQ.0e7fb8",
         "v1.rollout.AgEBAw.259158",

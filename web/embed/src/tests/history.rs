@@ -17,12 +17,11 @@ async fn reset_returns_to_the_opening_state_and_can_be_undone() {
         };
         let mut states = vec![snapshot()];
         while states.len() < 3 && !figure.has_takeaway() {
-            // The second hint of this figure is Reset itself, so the test takes another step.
-            if slug == "late-binding" && states.len() == 2 {
-                figure.click_action("drain").await;
-            } else {
-                figure.click_suggestion().await;
+            // The second hint of this figure is Reset itself.
+            if slug == "unmount" && states.len() == 2 {
+                break;
             }
+            figure.click_suggestion().await;
             assert_ne!(states.last(), Some(&snapshot()), "{slug}");
             states.push(snapshot());
         }

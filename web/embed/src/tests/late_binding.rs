@@ -30,91 +30,43 @@ async fn warm_start_is_faster_unless_the_pool_is_empty() {
 }
 
 #[wasm_bindgen_test]
-async fn every_duration_is_an_estimate_or_links_to_its_source() {
-    let figure = figure_after("cold-start", &["start"]).await;
-    assert_eq!(
-        figure.count("li:not(.estimate):not(:has(a[href^='https://']))"),
-        0
-    );
-    assert_eq!(figure.count("li.estimate"), 5);
-}
+async fn deleting_the_pod_strikes_out_the_files_unless_they_are_unmounted() {
+    let figure = figure_after("unmount", &["delete-pod"]).await;
+    assert_eq!(figure.outcome(), "files-wiped");
+    assert_eq!(figure.text(".file li:first-child del"), "thesis.md");
 
-#[wasm_bindgen_test]
-async fn a_used_pod_does_not_return_to_the_pool() {
-    let figure = figure_after("sandbox-claim", &["claim"]).await;
-    assert_eq!(
-        figure.attribute(".claimed [data-pod]", "data-pod"),
-        "warm-1"
-    );
-    assert_eq!(figure.count(".session, .template"), 0);
-    figure.click_action("pause").await;
-    assert_eq!(
-        figure.attributes("[data-pod]", "data-pod"),
-        ["warm-2", "warm-3"]
-    );
+    let figure = figure_after("unmount", &["unmount", "delete-pod"]).await;
+    assert_eq!(figure.outcome(), "files-kept");
+    assert_eq!((figure.count(".file li"), figure.count("del")), (3, 0));
 }
 
 #[wasm_bindgen_test]
 async fn a_mount_on_the_node_appears_in_the_pod() {
     let figure = figure_after("host-mount", &["signal"]).await;
     assert_eq!(figure.outcome(), "signal-before-mount");
-    figure.assert_verdict_contains("Refused");
     assert!(figure.text(".evidence").ends_with("late-bind signal..."));
-    assert_eq!(figure.count(".entry.present, .pool, .template"), 0);
+    assert_eq!(figure.count(".entry.present"), 0);
     figure.click_action("mount").await;
     assert_eq!(
         figure.count(".host .mount.present, .sandbox .mount.present"),
         2
     );
     figure.click_action("signal").await;
-    figure.assert_verdict_contains("warm-1 wrote a file to data-1");
+    assert_eq!(figure.text(".file li:last-child"), "warm-1.log");
     assert!(figure.text(".evidence").ends_with("mounted successfully!"));
 }
 
 #[wasm_bindgen_test]
-async fn claim_adopts_a_pod_and_the_pool_refills() {
-    let figure = figure_after("warm-pool", &["claim"]).await;
-    assert_eq!(figure.attribute(".sandbox", "data-pod"), "warm-1");
-    assert_eq!(
-        figure.attributes(".pool [data-pod]", "data-pod"),
-        ["warm-2", "warm-3"]
-    );
-    assert_eq!(figure.count(".pool [data-running=false]"), 1);
-
-    figure.click_action("mount").await;
-    assert_eq!(figure.count(".pool [data-running=false]"), 0);
-}
-
-#[wasm_bindgen_test]
-async fn paused_session_resumes_in_another_pod_with_its_files() {
-    let figure = figure_after("warm-pool", &["claim", "mount", "signal", "pause"]).await;
-    assert_eq!(figure.outcome(), "paused");
-    assert_eq!(figure.count(".sandbox[data-pod]"), 0);
-
-    figure.click_action("claim").await;
-    figure.click_action("mount").await;
-    assert_ne!(figure.attribute(".sandbox", "data-pod"), "warm-1");
-    assert!(figure.text(".sandbox .mount").contains("2 files"));
-    figure.click_action("signal").await;
-    assert_eq!(figure.outcome(), "resumed");
-}
-
-#[wasm_bindgen_test]
 async fn without_host_to_container_the_pod_sees_only_the_ready_file() {
-    let figure = figure_after(
-        "warm-pool",
-        &["claim", "mount", "signal", "HostToContainer"],
-    )
-    .await;
+    let figure = figure_after("host-mount", &["mount", "signal", "HostToContainer"]).await;
     assert_eq!(figure.outcome(), "working-outside-volume");
     assert_eq!(figure.count(".sandbox .mount.present"), 0);
     assert_eq!(figure.count(".sandbox .ready.present"), 1);
-    figure.assert_verdict_contains("Replayed");
 }
 
 #[wasm_bindgen_test]
 async fn without_force_shared_the_pod_sees_neither_mount_nor_ready_file() {
-    let figure = figure_after("warm-pool", &["force-shared", "claim", "mount", "signal"]).await;
+    let figure = figure_after("host-mount", &["force-shared", "mount", "signal"]).await;
     assert_eq!(figure.outcome(), "ready-not-visible");
     assert_eq!(figure.count(".host .present"), 2);
     assert_eq!(figure.count(".sandbox .present"), 0);
@@ -125,13 +77,9 @@ async fn each_switch_sets_the_expected_outcome_and_a_second_click_reverts_it() {
     let figure = MountedFigure::new("late-binding").await;
     for (switch, outcome) in [
         ("claim-finalizer", "files-wiped"),
-        ("pod-finalizer", "ok"),
-        ("mount", "work-lost"),
-        ("ready", "never-started"),
         ("stop-agent", "concurrent-writers"),
         ("unmount", "files-wiped"),
         ("release", "never-terminates"),
-        ("drain", "files-wiped"),
     ] {
         figure.click_action(switch).await;
         assert_eq!(figure.outcome(), outcome, "{switch}");
@@ -139,16 +87,6 @@ async fn each_switch_sets_the_expected_outcome_and_a_second_click_reverts_it() {
         assert_eq!(figure.outcome(), "ok", "{switch}");
     }
     figure.assert_verdict_contains("warm-2 resumes with all files");
-}
-
-#[wasm_bindgen_test]
-async fn several_steps_can_be_skipped_at_once() {
-    let figure = figure_after("late-binding", &["unmount", "pod-finalizer"]).await;
-    assert_eq!(
-        figure.attributes("[aria-checked=false]", "data-action"),
-        ["pod-finalizer", "unmount"]
-    );
-    assert_eq!(figure.outcome(), "files-wiped");
 }
 
 #[wasm_bindgen_test]

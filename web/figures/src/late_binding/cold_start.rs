@@ -1,20 +1,28 @@
 //! The `cold-start` figure: waterfall charts of a cold and a warm start, on one time axis.
 
 use super::session::{Drawn, Scene};
-use crate::figure::{Clock, Context, Figure, Hint, Instruction, figure};
+use crate::figure::{Clock, Context, Figure, Hint, figure};
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::Verdict;
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::cold_start::{Conditions, Race};
 use tsunagu_lessons::late_binding::latency::{self, Basis, PhaseLatency};
-use tsunagu_lessons::late_binding::text::Captions;
-use tsunagu_lessons::late_binding::text::cold_start::{self as messages, Label};
+use tsunagu_lessons::late_binding::text::cold_start::{self as messages, HintText, Label};
 use tsunagu_lessons::late_binding::text::sandbox;
 use tsunagu_model::time::Millis;
 use tsunagu_ui::components::{Button, Choice, ChoiceOption, Icon, Shape};
 use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = figure!(Race::SLUG, Label::Title, Scene::<Race>::WHOLE.open());
+pub const FIGURE: Figure = figure!(Race::SLUG, Label::Title, SCENE.open());
+
+const SCENE: Scene<Race> = Scene {
+    slug: Race::SLUG,
+    opening: &[],
+    controls: &Conditions::ALL,
+    discoveries: &[Conditions::ExistingVolume, Conditions::EmptyPool],
+    takeaway: |lang| Label::Takeaway.text(lang),
+};
 
 /// The length of the time axis. It is fixed, so that different conditions can be compared.
 const AXIS: Millis = Millis(18_000);
@@ -22,8 +30,8 @@ const AXIS: Millis = Millis(18_000);
 const SPEED: u32 = 4;
 
 impl Drawn for Race {
-    fn captions(&self, context: &Context<Conditions>) -> Captions {
-        messages::captions(self, context.clock.as_ref().map(Clock::now), context.lang)
+    fn verdict(&self, context: &Context<Conditions>) -> Verdict {
+        messages::verdict(self, context.clock.as_ref().map(Clock::now), context.lang)
     }
 
     fn clock(&self) -> Option<Clock> {
@@ -33,16 +41,13 @@ impl Drawn for Race {
             .then(|| Clock::new(&events, |time| time.0 as u32 / SPEED))
     }
 
-    fn question(discovery: Conditions, lang: Lang) -> &'static str {
-        messages::question(discovery, lang)
-    }
-
     fn hint(&self, conditions: Conditions, lang: Lang) -> Option<Hint<Conditions>> {
-        if conditions == self.conditions {
-            return Some(Instruction::Click.hint(conditions, Label::Start.text(lang)));
-        }
-        let label = messages::conditions(conditions, lang);
-        (conditions != Conditions::default()).then(|| Instruction::Choose.hint(conditions, label))
+        let text = match conditions {
+            Conditions::EmptyPool => HintText::EmptyPool,
+            _ if conditions == self.conditions => HintText::Start,
+            _ => return None,
+        };
+        Some(Hint::click(conditions, text.text(lang)))
     }
 
     fn picture(&self, _: &Scene<Race>, context: &Context<Conditions>) -> Html {
@@ -111,7 +116,6 @@ fn side(
                     </svg>
                 </span>
                 <span class="time">{ time(duration) }</span>
-                <span class="basis">{ basis_link(phase, lang) }</span>
             </li>
         }
     };
@@ -126,18 +130,6 @@ fn side(
     }
 }
 
-/// Renders whether a duration is published or estimated, with a link to its source if it has one.
-pub(super) fn basis_link(phase: &PhaseLatency, lang: Lang) -> Html {
-    let basis = sandbox::basis(phase.basis, lang);
-    let label = format!("{basis}: {}", sandbox::phase_name(phase.phase, lang));
-    match phase.url {
-        Some(url) => html! {
-            <a href={url} target="_blank" rel="noreferrer" aria-label={label}>{ basis }</a>
-        },
-        None => html! { { basis } },
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -145,7 +137,7 @@ mod tests {
 
     #[test]
     fn the_hints_work_in_every_state() {
-        explore(Scene::<Race>::WHOLE.open(), &Conditions::ALL, |it| {
+        explore(SCENE.open(), &Conditions::ALL, |it| {
             (it.scenario.is_started, it.scenario.conditions.as_str())
         });
     }

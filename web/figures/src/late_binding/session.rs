@@ -1,23 +1,31 @@
 //! The state that the figures of the `late-binding` lesson share: a list of actions, and the
 //! [`Scenario`] that results from it.
 
+use crate::figure::motion::Cue;
 use crate::figure::{Clock, Context, Hint, State, View, failure_view};
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::Verdict;
 use tsunagu_lessons::late_binding::Scenario;
-use tsunagu_lessons::late_binding::text::Captions;
 use tsunagu_lessons::permalink::{self, LinkError};
 use yew::prelude::*;
 
 /// A scenario that can be drawn.
 pub(super) trait Drawn: Scenario + Clone + 'static {
-    /// Returns the sentences for this state.
-    fn captions(&self, context: &Context<Self::Action>) -> Captions;
-
-    /// Returns the question that a discovery answers.
-    fn question(discovery: Self::Discovery, lang: Lang) -> &'static str;
+    /// Returns the verdict on this state.
+    fn verdict(&self, context: &Context<Self::Action>) -> Verdict;
 
     /// See [`State::hint`].
     fn hint(&self, discovery: Self::Discovery, lang: Lang) -> Option<Hint<Self::Action>>;
+
+    /// See [`State::new_start`].
+    fn new_start(_discovery: Self::Discovery, lang: Lang) -> Hint<Self::Action> {
+        Hint::reset(lang)
+    }
+
+    /// Returns the animation of the last click.
+    fn motion(&self) -> Vec<Cue> {
+        Vec::new()
+    }
 
     /// See [`State::clock`].
     fn clock(&self) -> Option<Clock> {
@@ -39,28 +47,15 @@ pub(super) struct Scene<S: Scenario + 'static> {
     pub(super) slug: &'static str,
     /// The actions that have been taken when the figure opens.
     pub(super) opening: &'static [S::Action],
-    /// The actions that have a control, or `None` if all do.
-    pub(super) controls: Option<&'static [S::Action]>,
+    /// The actions that have a control.
+    pub(super) controls: &'static [S::Action],
+    /// What there is to discover, in the order in which it is taught.
     pub(super) discoveries: &'static [S::Discovery],
-    /// Returns the sentence that sums up the figure, if it is not that of the whole scenario.
-    pub(super) takeaway: Option<fn(Lang) -> &'static str>,
+    /// Returns the sentence that sums up the figure.
+    pub(super) takeaway: fn(Lang) -> &'static str,
 }
 
 impl<S: Drawn> Scene<S> {
-    /// The whole scenario.
-    pub(super) const WHOLE: Scene<S> = Scene {
-        slug: S::SLUG,
-        opening: &[],
-        controls: None,
-        discoveries: S::DISCOVERIES,
-        takeaway: None,
-    };
-
-    pub(super) fn has_control(&self, action: S::Action) -> bool {
-        self.controls
-            .is_none_or(|controls| controls.contains(&action))
-    }
-
     pub(super) fn open(self) -> Session<S> {
         Session {
             actions: self.opening.to_vec(),
@@ -84,7 +79,7 @@ impl<S: Drawn> State for Session<S> {
     type Discovery = S::Discovery;
 
     fn is_small(&self) -> bool {
-        self.scene.controls.is_some()
+        true
     }
 
     fn permalink(&self) -> String {
@@ -94,7 +89,7 @@ impl<S: Drawn> State for Session<S> {
     fn restore(&self, body: &str) -> Result<Session<S>, LinkError> {
         let (scene, actions) = (self.scene.clone(), S::parse_permalink(body)?);
         let own = actions.strip_prefix(scene.opening);
-        if !own.is_some_and(|own| own.iter().all(|&action| scene.has_control(action))) {
+        if !own.is_some_and(|own| own.iter().all(|action| scene.controls.contains(action))) {
             return Err(LinkError::InvalidState);
         }
         let scenario = S::replay(&actions);
@@ -122,8 +117,12 @@ impl<S: Drawn> State for Session<S> {
         self.scenario.shows(discovery)
     }
 
-    fn question(&self, discovery: S::Discovery, lang: Lang) -> &'static str {
-        S::question(discovery, lang)
+    fn new_start(&self, discovery: S::Discovery, lang: Lang) -> Hint<S::Action> {
+        S::new_start(discovery, lang)
+    }
+
+    fn motion(&self, _: Option<&Clock>) -> Vec<Cue> {
+        self.scenario.motion()
     }
 
     fn hint(&self, discovery: S::Discovery, lang: Lang) -> Option<Hint<S::Action>> {
@@ -135,16 +134,12 @@ impl<S: Drawn> State for Session<S> {
     }
 
     fn view(&self, context: &Context<S::Action>) -> View {
-        let Captions { verdict, takeaway } = self.scenario.captions(context);
         View {
             class: classes!("sandbox-figure", S::SLUG),
             body: self.scenario.picture(&self.scene, context),
-            verdict: failure_view(verdict),
+            verdict: failure_view(self.scenario.verdict(context)),
             evidence: self.scenario.evidence(&self.scene),
-            takeaway: self
-                .scene
-                .takeaway
-                .map_or(takeaway, |text| text(context.lang)),
+            takeaway: (self.scene.takeaway)(context.lang),
             ..View::default()
         }
     }

@@ -2,50 +2,52 @@
 
 use super::session::{Drawn, Scene};
 use super::volume::Volume;
-use crate::figure::{Context, Figure, Hint, Instruction, figure};
+use crate::figure::{Context, Figure, Hint, figure};
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::Verdict;
 use tsunagu_lessons::late_binding::Scenario;
-use tsunagu_lessons::late_binding::steps::{Deviation, Frame, GuideRun, Stage};
-use tsunagu_lessons::late_binding::text::Captions;
-use tsunagu_lessons::late_binding::text::steps::{self as messages, Label};
+use tsunagu_lessons::late_binding::steps::{Frame, GuideRun, Omission, Stage};
+use tsunagu_lessons::late_binding::text::steps::{self as messages, HintText, Label};
 use tsunagu_model::sandbox::presets::{POD, VOLUME};
 use tsunagu_model::sandbox::{Agent, ContainerState, PodId, World};
 use tsunagu_ui::components::{Icon, Shape, Switch};
 use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = figure!(
-    GuideRun::SLUG,
-    Label::Title,
-    Scene::<GuideRun>::WHOLE.open()
-);
+pub const FIGURE: Figure = figure!(GuideRun::SLUG, Label::Title, SCENE.open());
+
+const SCENE: Scene<GuideRun> = Scene {
+    slug: GuideRun::SLUG,
+    opening: &[],
+    controls: &Omission::ALL,
+    discoveries: &[Omission::ClaimFinalizer, Omission::StopAgent],
+    takeaway: |lang| Label::Takeaway.text(lang),
+};
 
 impl Drawn for GuideRun {
-    fn captions(&self, context: &Context<Deviation>) -> Captions {
-        messages::captions(self, context.lang)
+    fn verdict(&self, context: &Context<Omission>) -> Verdict {
+        messages::verdict(self, context.lang)
     }
 
-    fn question(discovery: Deviation, lang: Lang) -> &'static str {
-        messages::question(discovery, lang)
-    }
-
-    fn hint(&self, goal: Deviation, lang: Lang) -> Option<Hint<Deviation>> {
-        let stage = match goal {
-            Deviation::Skip(step) => Stage::Step(step),
-            Deviation::Drain => Stage::Drain,
+    fn hint(&self, goal: Omission, lang: Lang) -> Option<Hint<Omission>> {
+        let text = match goal {
+            Omission::StopAgent => HintText::StopAgent,
+            _ => HintText::ClaimFinalizer,
         };
-        let hint = Instruction::SwitchOff.hint(goal, messages::stage(stage, lang));
-        self.deviations.is_empty().then_some(hint)
+        Some(Hint::click(goal, text.text(lang)))
     }
 
-    fn picture(&self, _: &Scene<GuideRun>, context: &Context<Deviation>) -> Html {
+    fn picture(&self, _: &Scene<GuideRun>, context: &Context<Omission>) -> Html {
         picture(self, context)
     }
 }
 
-fn picture(run: &GuideRun, context: &Context<Deviation>) -> Html {
+fn picture(run: &GuideRun, context: &Context<Omission>) -> Html {
     let (lang, next, toggle) = (context.lang, context.next, &context.on_click);
-    let row = |(index, frame): (usize, &Frame)| {
+    // The figure is about ending a session, so one row stands for all that follows the claim.
+    let is_drawn = |frame: &&Frame| !matches!(frame.stage, Stage::PodFinalizer | Stage::Mount);
+    let frames = Vec::from_iter(run.frames.iter().filter(is_drawn));
+    let row = |(index, frame): (usize, &&Frame)| {
         let stage = frame.stage;
         let text = html! {
             <span class="text">
@@ -54,22 +56,20 @@ fn picture(run: &GuideRun, context: &Context<Deviation>) -> Html {
                 <span>{ messages::narration(run, frame, lang) }</span>
             </span>
         };
-        let is_deviation = stage
-            .deviation()
-            .is_some_and(|deviation| run.deviations.contains(&deviation));
+        let is_skipped = !run.performs(stage);
         let class = classes!(
-            is_deviation.then_some("deviates"),
+            is_skipped.then_some("skipped"),
             (frame.world.writers(VOLUME).count() > 1).then_some("concurrent-writers")
         );
-        let before = run.frames[..index].last().map(|frame| &frame.world);
+        let before = frames[..index].last().map(|frame| &frame.world);
         html! {
             <li {class} data-stage={stage.as_str()}>
-                if let Some(deviation) = stage.deviation() {
+                if let Some(omission) = stage.omission() {
                     <Switch
                         action={stage.as_str()}
-                        on={!is_deviation}
-                        suggested={next == Some(deviation)}
-                        ontoggle={toggle.reform(move |()| deviation)}
+                        on={!is_skipped}
+                        suggested={next == Some(omission)}
+                        ontoggle={toggle.reform(move |()| omission)}
                     >
                         { text }
                     </Switch>
@@ -89,7 +89,7 @@ fn picture(run: &GuideRun, context: &Context<Deviation>) -> Html {
                 <b>{ world.volume(VOLUME).spec.name.as_str() }</b>
                 <b>{ world.pod_name(run.next_pod()).as_str() }</b>
             </p>
-            <ol class="frames">{ for run.frames.iter().enumerate().map(row) }</ol>
+            <ol class="frames">{ for frames.iter().enumerate().map(row) }</ol>
         </div>
     }
 }
@@ -193,9 +193,8 @@ mod tests {
 
     #[test]
     fn the_hints_work_in_every_state() {
-        let switches = Vec::from_iter(Deviation::all());
-        explore(Scene::<GuideRun>::WHOLE.open(), &switches, |it| {
-            it.scenario.deviations.clone()
+        explore(SCENE.open(), SCENE.controls, |session| {
+            session.scenario.omission
         });
     }
 }

@@ -1,11 +1,10 @@
 //! The article's reference tables.
 
-use super::cold_start::basis_link;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::commands::{self, Actor};
 use tsunagu_lessons::late_binding::latency::{PhaseLatency, cold_start, warm_start};
 use tsunagu_lessons::late_binding::matrix::TerminationPath;
-use tsunagu_lessons::late_binding::steps::{GuideStep, Stage};
+use tsunagu_lessons::late_binding::steps::Stage;
 use tsunagu_lessons::late_binding::text::TableText;
 use tsunagu_lessons::late_binding::text::cold_start::duration;
 use tsunagu_lessons::late_binding::text::sandbox;
@@ -35,6 +34,18 @@ pub fn latency(lang: Lang) -> Html {
         cold_start().into_iter().chain(warm).map(row),
         lang,
     )
+}
+
+/// Renders whether a duration is published or estimated, with a link to its source if it has one.
+fn basis_link(phase: &PhaseLatency, lang: Lang) -> Html {
+    let basis = sandbox::basis(phase.basis, lang);
+    let label = format!("{basis}: {}", sandbox::phase_name(phase.phase, lang));
+    match phase.url {
+        Some(url) => html! {
+            <a href={url} target="_blank" rel="noreferrer" aria-label={label}>{ basis }</a>
+        },
+        None => html! { { basis } },
+    }
 }
 
 /// Renders what each finalizer achieves, for each way in which a pod can terminate.
@@ -82,7 +93,7 @@ fn table(columns: &[TableText], rows: impl Iterator<Item = Html>, lang: Lang) ->
 /// The commands of one session, each with the component that runs it.
 pub fn commands(lang: Lang) -> Html {
     let row = |stage| {
-        let (actor, command) = commands::command(stage, "session-1", "warm-1")?;
+        let (actor, command) = commands::command(stage)?;
         Some(html! {
             <>
                 <strong>{ steps::stage(stage, lang) }</strong>{ " · " }{ actor_name(actor, lang) }
@@ -91,9 +102,7 @@ pub fn commands(lang: Lang) -> Html {
         })
     };
     // The unmount includes the release.
-    let stages = Stage::ALL
-        .into_iter()
-        .filter(|&it| it != Stage::Step(GuideStep::Release));
+    let stages = Stage::ALL.into_iter().filter(|&it| it != Stage::Release);
     let rows = stages.filter_map(row);
     html! { <div class="prose"><ol>{ for rows.map(|row| html! { <li>{ row }</li> }) }</ol></div> }
 }

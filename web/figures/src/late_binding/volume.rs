@@ -1,7 +1,7 @@
 //! The icon of the volume and its files.
 
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::late_binding::text::warm_pool as messages;
+use tsunagu_lessons::late_binding::text::host_mount as messages;
 use yew::prelude::*;
 
 /// The number of file icons that fit on the volume.

@@ -1,11 +1,11 @@
 //! The terminals of the figures that run the `sandbox` or the `quorum` simulator.
 
 use super::{Caveat, Terminal, get_nodes};
-use crate::late_binding::warm_pool::{CLAIM, HOST_MOUNT};
+use crate::late_binding::host_mount::UNMOUNT;
 use crate::quorum::failed_write;
 use std::fmt::Write;
-use tsunagu_lessons::late_binding::steps::GuideRun;
-use tsunagu_lessons::late_binding::warm_pool::{Action, Setting, WarmPool};
+use tsunagu_lessons::late_binding::host_mount::{HostMount, Setting, Step};
+use tsunagu_lessons::late_binding::steps::{GuideRun, Stage};
 use tsunagu_lessons::late_binding::{self, Scenario, commands};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum;
@@ -20,21 +20,8 @@ const API_VERSION: &str = "extensions.agents.x-k8s.io/v1alpha1";
 /// # Errors
 /// If the body is not a state of the figure.
 pub fn sandbox_quorum(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
-    const CLAIM_SLUG: &str = CLAIM.slug;
-    const MOUNT_SLUG: &str = HOST_MOUNT.slug;
-    let warm_pool = |manifests: &[fn(&World) -> Option<String>], only| {
-        let actions = WarmPool::parse_permalink(body)?;
-        let state = WarmPool::replay(&actions);
-        // This figure opens after the claim, which is therefore not a click.
-        let is_opening = slug == MOUNT_SLUG && actions.len() == 1;
-        let behind = session_commands(&state, &actions)
-            .filter(|_| !is_opening)
-            .unwrap_or_default();
-        Ok(Terminal {
-            behind,
-            ..sandbox(&state.world, manifests, only)
-        })
-    };
+    const UNMOUNT_SLUG: &str = UNMOUNT.slug;
+    let host_mount = || HostMount::parse_permalink(body).map(|actions| HostMount::replay(&actions));
     Ok(Some(match slug {
         quorum::SLUG => {
             let (plan, commands) = quorum::Plan::parse_permalink(body)?;
@@ -43,12 +30,14 @@ pub fn sandbox_quorum(slug: &str, body: &str) -> Result<Option<Terminal>, LinkEr
         quorum::placement::SLUG => {
             control_plane(&quorum::placement::Layout::parse_permalink(body)?.world())
         }
-        CLAIM_SLUG => Terminal {
-            caveat: None,
-            ..warm_pool(&[pool, claim], None)?
-        },
-        MOUNT_SLUG => warm_pool(&[pod], Some("warm-1"))?,
-        WarmPool::SLUG => warm_pool(&[template], None)?,
+        UNMOUNT_SLUG => sandbox(&host_mount()?.world, &[pod], Some("warm-1")),
+        HostMount::SLUG => {
+            let state = host_mount()?;
+            Terminal {
+                behind: Vec::from_iter(state.performed().and_then(daemon_command)),
+                ..sandbox(&state.world, &[template, pool, claim], Some("warm-1"))
+            }
+        }
         late_binding::SLUG => {
             let run = GuideRun::replay(&GuideRun::parse_permalink(body)?);
             sandbox(run.final_state(), &[claim, pod], None)
@@ -57,26 +46,17 @@ pub fn sandbox_quorum(slug: &str, body: &str) -> Result<Option<Terminal>, LinkEr
     }))
 }
 
-/// Returns the commands of the last action, if it was a step that succeeded.
-fn session_commands(state: &WarmPool, actions: &[Action]) -> Option<Vec<String>> {
-    let (&Action::Perform(step), earlier) =
-        actions.split_last().filter(|_| state.rejection.is_none())?
-    else {
-        return None;
+/// Returns the command with which the node daemon performs a step of starting a session.
+fn daemon_command(step: Step) -> Option<String> {
+    let stage = match step {
+        Step::Mount => Stage::Mount,
+        Step::Signal => Stage::Ready,
+        Step::Unmount | Step::DeletePod => return None,
     };
-    // After a pause, only the state before it has the names.
-    let before = WarmPool::replay(earlier);
-    let session = [state, &before].into_iter().find(|it| it.pod().is_some())?;
-    let claim = &session.world.claims()[session.claim()?.index()].spec.name;
-    let pod = session.world.pod_name(session.pod()?);
-    let commands = step
-        .stages(state.pause_unmounted)
-        .iter()
-        .filter_map(|&stage| commands::command(stage, claim.as_str(), pod.as_str()));
-    Some(commands.map(|(_, command)| command).collect())
+    commands::command(stage).map(|(_, command)| command)
 }
 
-/// Returns these manifests, all pods or `only` one, and the nodes if one is cordoned.
+/// Returns these manifests, and all pods or `only` one.
 fn sandbox(
     world: &World,
     manifests: &[fn(&World) -> Option<String>],
@@ -105,18 +85,7 @@ fn sandbox(
     });
     let pods = table(&["NAME", "READY", "STATUS", "NODE"], pods.collect(), "   ");
     let object = only.map_or("pods".to_owned(), |name| format!("pod {name}"));
-    let mut commands = vec![(format!("kubectl get {object} -o wide"), pods)];
-    if world.nodes().iter().any(|node| node.cordoned) {
-        let nodes = world.nodes().iter().map(|node| {
-            let status = if node.cordoned {
-                "Ready,SchedulingDisabled"
-            } else {
-                "Ready"
-            };
-            [node.name.as_str(), status, "<none>"].map(String::from)
-        });
-        commands.push(get_nodes(nodes.collect()));
-    }
+    let commands = vec![(format!("kubectl get {object} -o wide"), pods)];
     Terminal {
         manifests: manifests
             .iter()

@@ -1,6 +1,5 @@
 //! The main content of each page.
 
-use super::App;
 use crate::lesson::{Lesson, RuleRow, island};
 use crate::lessons::LESSONS;
 use crate::paths::TO_ROOT;
@@ -56,7 +55,7 @@ pub(super) fn front(
 }
 
 /// Renders the lesson with this index.
-pub(super) fn lesson(index: usize, app: Option<App>, challenges: &[Listing], lang: Lang) -> Html {
+pub(super) fn lesson(index: usize, challenges: &[Listing], lang: Lang) -> Html {
     let lesson = &LESSONS[index];
     let storage = [
         volumes::FIGURE,
@@ -71,7 +70,7 @@ pub(super) fn lesson(index: usize, app: Option<App>, challenges: &[Listing], lan
         slug => slug,
     };
     let playground = format!("{TO_ROOT}{}", paths::playground(lang));
-    let [body, reference] = lesson.view(app, lang);
+    let [body, reference] = lesson.view(lang);
     let (number, count) = ((index + 1).to_string(), LESSONS.len().to_string());
     let position = fill(
         SiteText::Position.text(lang),

@@ -1,6 +1,5 @@
 //! The text of the `cold-start` figure.
 
-use super::Captions;
 use crate::Verdict;
 use crate::late_binding::cold_start::{Conditions, Race};
 use alloc::borrow::ToOwned;
@@ -15,6 +14,9 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Title: "エージェントが動き出すまで", "How long until the agent can work?";
+        Takeaway:
+            "プールは起動を速くするのではなく、頼まれる前に済ませている。",
+            "A warm pool does not start pods faster. It starts them in advance.";
         Start: "スタート", "Start";
         Conditions: "条件", "Conditions";
         Cold: "PVC 付きの新しい Pod", "New pod with a PVC";
@@ -33,43 +35,41 @@ texts! {
 }
 
 texts! {
-    /// The verdicts and the takeaway.
+    /// The verdicts.
     enum Text {
         NotStarted: "2 つのセッションを同時に始める。", "Two sessions start at the same moment.";
         WarmFirst:
-            "プールのエージェントは作業を始めたが、新しい Pod はまだ起動中。",
+            "プールの側はもう作業を始めたが、新しい Pod はまだ起動している。",
             "The pool's agent is at work, while the new pod is still starting.";
         Legend:
-            "塗りつぶした棒は公表値、白抜きの棒は私たちの推定。どれも GKE での実測ではない。",
-            "Solid bars are published times, and hollow bars are our estimates. We did not measure GKE.";
+            "塗りつぶした棒は公表値、白抜きは推定で、GKE での実測ではない。",
+            "Solid bars are published times, and hollow ones our estimates. We did not measure GKE.";
         Totals:
-            "新しい Pod は約 {cold}、プールなら約 {warm}。",
+            "新しい Pod では約 {cold}、プールなら約 {warm}かかる。",
             "About {cold} with a new pod, and {warm} with the pool.";
         ExistingVolume:
-            "プールの Pod は、イメージの取得も起動も済ませてある。残るのは割り当てとマウントだけ。",
+            "起動は済んでいるので、割り当てとマウントしか残っていない。",
             "The pool started its pod in advance. Only the adoption and the mount are left.";
         NewVolume:
-            "プールが用意するのは Pod だけ。新しいボリュームは、どちらも待つ。",
+            "プールが用意するのは Pod だけなので、ボリュームの作成はどちらも待つ。",
             "The pool prepares pods, not volumes, so both sessions wait for provisioning.";
         CachedImage:
             "イメージの取得がなくても、スケジューリングと起動には数秒かかる。",
             "Even with no image to pull, scheduling and starting a pod still take seconds.";
         EmptyPool:
-            "空きがないと、SandboxClaim はコールドスタートになる。",
+            "空きがなければ、結局は Pod を一から起動することになる。",
             "With no warm pod left, the SandboxClaim falls back to a cold start.";
-        Takeaway:
-            "ウォームプールは Pod の起動を速くするのではない。求められる前に済ませておく。",
-            "A warm pool does not start pods faster. It starts them in advance.";
     }
 }
 
 texts! {
-    /// The hint that suggests each option.
-    enum Question {
-        ExistingVolume: "起動済みの Pod を使うと、どれだけ速い？", "How much time does an already running pod save?";
-        NewVolume: "ボリュームをこれから作る場合は？", "What if the volume does not exist yet?";
-        CachedImage: "ノードにイメージがあれば、差はなくなる？", "Does a cached image close the gap?";
-        EmptyPool: "プールを使い切ったら？", "What if the pool has run out?";
+    /// The hint for each click on the way to a discovery.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum HintText {
+        Start: "「スタート」で、2 つを競走させてみよう。", "Click “Start” to race the two.";
+        EmptyPool:
+            "ユーザーが殺到して「プールが空」になっても、速いままだろうか。",
+            "Is it still fast in a rush, with the “Pool empty”?";
     }
 }
 
@@ -79,18 +79,6 @@ texts! {
         Milliseconds: "ミリ秒", "ms";
         Seconds: "秒", "s";
     }
-}
-
-/// Returns the question that a race under these conditions answers.
-#[must_use]
-pub fn question(conditions: Conditions, lang: Lang) -> &'static str {
-    let question = match conditions {
-        Conditions::ExistingVolume => Question::ExistingVolume,
-        Conditions::NewVolume => Question::NewVolume,
-        Conditions::CachedImage => Question::CachedImage,
-        Conditions::EmptyPool => Question::EmptyPool,
-    };
-    question.text(lang)
 }
 
 /// Returns the label of the option that selects these conditions.
@@ -128,10 +116,10 @@ fn duration_with_units(Millis(millis): Millis, milliseconds: &str, seconds: &str
     format!("{}.{} {seconds}", tenths / 10, tenths % 10)
 }
 
-/// Returns the captions that compare a cold and a warm start. `now` is the time since both began,
+/// Returns the verdict that compares a cold and a warm start. `now` is the time since both began,
 /// if they have.
 #[must_use]
-pub fn captions(race: &Race, now: Option<Millis>, lang: Lang) -> Captions {
+pub fn verdict(race: &Race, now: Option<Millis>, lang: Lang) -> Verdict {
     let [cold, warm] = race.totals();
     let is_over = now >= Some(cold.max(warm));
     let reason = match race.conditions {
@@ -151,12 +139,9 @@ pub fn captions(race: &Race, now: Option<Millis>, lang: Lang) -> Captions {
         (Tone::Plain, Text::Totals)
     };
     let [cold, warm] = [cold, warm].map(|time| duration_in_sentence(time, lang));
-    Captions {
-        verdict: Verdict {
-            tone,
-            summary: fill(summary.text(lang), &[("cold", &cold), ("warm", &warm)]),
-            reason: reason.text(lang).to_owned(),
-        },
-        takeaway: Text::Takeaway.text(lang),
+    Verdict {
+        tone,
+        summary: fill(summary.text(lang), &[("cold", &cold), ("warm", &warm)]),
+        reason: reason.text(lang).to_owned(),
     }
 }
