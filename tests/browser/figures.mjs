@@ -29,7 +29,7 @@ export const maxHeights = {
   partition: { wide: 640, narrow: 610 },
   'slow-vpn': { wide: 440, narrow: 580 },
   placement: { wide: 640, narrow: 810 },
-  'two-clusters': { wide: 440, narrow: 580 },
+  majority: { wide: 520, narrow: 580 },
   'request-path': { wide: 440, narrow: 580 },
   'shared-domains': { wide: 560, narrow: 840 },
   'third-site': { wide: 600, narrow: 920 },

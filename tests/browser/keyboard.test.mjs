@@ -142,6 +142,7 @@ test(
   'quorum: failing a site, moving the leader and moving a member',
   { url: '/page/en/quorum/', reducedMotion: 'reduce' },
   async ({ page }) => {
+    await unfoldFigures(page);
     const quorum = figureNamed(page, 'quorum');
     await quorum.locator('[data-value="two-sites"]').focus();
     await press(page, 'ArrowRight');
@@ -154,6 +155,7 @@ test(
     assert.equal(await memberStates(quorum), 'writes writes writes');
     assert.ok(await hasFocus(site), 'the focus is kept');
 
+    await figureNamed(page, 'partition').locator('[data-action="reset"]').focus();
     await tabTo(figureNamed(page, 'partition').locator('[data-member="m3"]'));
     await press(page, 'Enter');
     await page.locator('[data-figure="partition"][data-leader="m3"]').waitFor();

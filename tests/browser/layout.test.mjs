@@ -176,7 +176,7 @@ test(
   'quorum: on a phone, a tap anywhere on a card fails the site, and every switch has a label',
   { url: '/page/en/quorum/', reducedMotion: 'reduce', viewport: { width: 380, height: 900 } },
   async ({ page }) => {
-    const figure = page.locator('[data-figure="quorum"]');
+    const figure = await openFigure(page, 'quorum');
     const site = figure.locator('[data-domain="site-a"]');
     const { width, height } = await site.boundingBox();
     for (const x of [0.1, 0.25, 0.5, 0.75, 0.9])
@@ -189,7 +189,6 @@ test(
       }
 
     // The table's links open every placement, including those that the figure does not offer.
-    await page.getByText('Placements compared').click();
     const links = await page.locator('.reference td a').all();
     assert.equal(links.length, 7);
     for (const link of links) {

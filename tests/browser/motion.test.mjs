@@ -132,6 +132,49 @@ test('a commit is slower across the VPN, and a cut link stops it', site, async f
   assert.notDeepEqual(await cues(figure, '.rejected'), []);
 });
 
+/** Runs in the page. Returns the members that a token passes over on its way between two others. */
+const membersPassed = async figure => {
+  await new Promise(requestAnimationFrame);
+  const center = element => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return [x + width / 2, y + height / 2];
+  };
+  const passed = new Set();
+  const tokens = [...figure.querySelectorAll('.motion i')];
+  for (const token of tokens) {
+    const [animation] = token.getAnimations();
+    const { delay, duration } = animation.effect.getTiming();
+    const visits = [];
+    for (let percent = 0; percent < 100; percent += 3) {
+      animation.currentTime = delay + (duration * percent) / 100;
+      const [x, y] = center(token);
+      for (const member of figure.querySelectorAll('[data-member]')) {
+        const [memberX, memberY] = center(member.querySelector('.vote'));
+        if (Math.hypot(x - memberX, y - memberY) < 25) visits.push(member.dataset.member);
+      }
+    }
+    for (const member of [...new Set(visits)].slice(1, -1)) passed.add(member);
+  }
+  return tokens.length ? [...passed] : 'no token';
+};
+
+for (const width of [375, 1280])
+  test(
+    `at ${width} px, no message between two members passes through the third`,
+    { ...site, viewport: { width, height: 800 } },
+    async fixture => {
+      const partition = await openPaused(fixture, 'partition');
+      await partition.getByText('Write here').first().click();
+      assert.deepEqual(await partition.evaluate(membersPassed), []);
+
+      const slow = await openFigure(fixture.page, 'slow-vpn');
+      for (const control of ['[data-action="round-trip"]', '[role="switch"]']) {
+        await press(slow.locator(control));
+        assert.deepEqual(await slow.evaluate(membersPassed), [], control);
+      }
+    },
+  );
+
 test(
   'with prefers-reduced-motion, nothing moves and the result is shown',
   { ...site, reducedMotion: 'reduce' },

@@ -1,16 +1,16 @@
 //! The `quorum` lesson: which failures an etcd cluster survives, depending on where its members
 //! run.
 //!
-//! [`Plan`] is the scenario of the lesson's first figure. Each of the others has a module.
+//! [`Plan`] is the scenario of the `quorum` figure. Each of the others has a module.
 
 mod examples;
+pub mod majority;
 pub mod partition;
 pub mod placement;
 mod plan;
 pub mod slow_vpn;
 mod status;
 pub mod text;
-pub mod two_clusters;
 
 pub use examples::Preset;
 pub use plan::{Plan, SLUG};

@@ -36,7 +36,7 @@ fn member_counts(html: &str) -> [usize; 3] {
 #[test]
 fn initial_view_asks_the_question_and_highlights_one_site() {
     let html = figure_html("quorum", "", Lang::En);
-    assert!(html.contains("do writes continue if site-a loses power?"));
+    assert!(html.contains("Do writes continue if"));
     assert_eq!(html.matches("domain-toggle suggested").count(), 1);
     assert_eq!(member_counts(&html), [3, 0, 0]);
     for role in ["verdict", "hint"] {

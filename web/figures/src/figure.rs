@@ -23,12 +23,12 @@ pub(crate) use clock::Clock;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use demo::Demo;
 pub(crate) use drag::NewPod;
-pub(crate) use frame::{failure_view, frame, transcript, verdict_view};
+pub(crate) use frame::{failure_view, frame, screen, verdict_view};
 pub(crate) use hint::{Hint, Instruction};
 pub(crate) use settings::{SettingChoices, SettingOption};
 #[cfg(test)]
-pub(crate) use state::{Action, Playback, Tool};
-pub(crate) use state::{Context, State, View};
+pub(crate) use state::Tool;
+pub(crate) use state::{Action, Context, Playback, State, View};
 
 use serde::Serialize;
 use tsunagu_i18n::Lang;

@@ -94,11 +94,11 @@ pub const SANDBOX_QUORUM: Bundle = Bundle {
         late_binding::cold_start::FIGURE,
         late_binding::host_mount::FIGURE,
         late_binding::steps::FIGURE,
+        quorum::majority::FIGURE,
         quorum::FIGURE,
         quorum::partition::FIGURE,
         quorum::slow_vpn::FIGURE,
         quorum::placement::FIGURE,
-        quorum::two_clusters::FIGURE,
     ],
     style: concat!(
         include_str!("late_binding/late_binding.css"),

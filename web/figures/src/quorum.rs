@@ -1,28 +1,28 @@
 //! The `quorum` lesson: how the placement of etcd members determines which failures stop writes.
 //!
-//! This module implements the first figure, and its public modules the others.
+//! This module implements the figure with every placement, and its public modules the others.
 
 mod diagram;
 mod failures;
+pub mod majority;
 pub mod partition;
 mod picture;
 pub mod placement;
 pub mod slow_vpn;
 pub mod tables;
-pub mod two_clusters;
 mod votes;
 
 pub use diagram::ClickTarget;
 pub use failures::FailurePicture;
 
-use crate::figure::{Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
+use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_view};
 use crate::terminal::prompted;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::Verdict;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::quorum::text::{self as messages, Label, Question};
+use tsunagu_lessons::quorum::text::{self as messages, Discovery, HintText, Label};
 use tsunagu_lessons::quorum::{Plan, Preset, SLUG, WriteAvailability};
 use tsunagu_model::quorum::{Command, DomainKind, Domains, World};
 use tsunagu_model::{Step, Timeline};
@@ -135,7 +135,7 @@ impl Quorum {
 
 impl State for Quorum {
     type Click = Click;
-    type Discovery = Question;
+    type Discovery = Discovery;
 
     fn permalink(&self) -> String {
         let commands = self.timeline.past().iter().map(|step| &step.command);
@@ -171,33 +171,29 @@ impl State for Quorum {
         self.timeline.last().map_or("ok", Step::slug)
     }
 
-    fn discoveries(&self) -> Vec<Question> {
-        Question::ALL.to_vec()
+    fn discoveries(&self) -> Vec<Discovery> {
+        Discovery::ALL.to_vec()
     }
 
-    fn shows(&self, question: Question) -> bool {
+    fn shows(&self, discovery: Discovery) -> bool {
         let world = self.world();
         let sites = world.placement().domains_of_kind(DomainKind::Site);
         let is_one_failure = world.failed().len() == 1;
-        match (question, world.leader()) {
-            (Question::TwoSites, None) => sites.len() == 2 && is_one_failure,
-            (Question::ThreeSites, Some(_)) => {
+        match (discovery, world.leader()) {
+            (Discovery::TwoSites, None) => sites.len() == 2 && is_one_failure,
+            (Discovery::ThreeSites, Some(_)) => {
                 sites.len() == 3 && !world.failed().intersection(sites).is_empty()
             }
-            (Question::Disconnected, None) => world.voters_up().len() == 3,
+            (Discovery::Disconnected, None) => world.voters_up().len() == 3,
             _ => false,
         }
     }
 
-    fn question(&self, question: Question, lang: Lang) -> &'static str {
-        question.text(lang)
-    }
-
-    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
-        let (preset, name) = match question {
-            Question::TwoSites => (Preset::TwoSites, "site-a"),
-            Question::ThreeSites => (Preset::ThreeSites, "site-a"),
-            Question::Disconnected => (Preset::SharedIsp, "isp"),
+    fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
+        let (preset, name) = match discovery {
+            Discovery::TwoSites => (Preset::TwoSites, "site-a"),
+            Discovery::ThreeSites => (Preset::ThreeSites, "site-a"),
+            Discovery::Disconnected => (Preset::SharedIsp, "isp"),
         };
         let world = self.world();
         let goal = world.placement().domain_named(name);
@@ -206,11 +202,15 @@ impl State for Quorum {
         }
         if self.preset() == Some(preset) {
             let click = Click::Toggle(ClickTarget::standalone(goal?));
-            return Some(Instruction::SwitchOff.hint(click, name));
+            return Some(Hint::click(click, discovery.text(lang)));
         }
-        // The figure opens with two sites.
-        let label = messages::placement_name(preset, lang);
-        (preset != Preset::TwoSites).then(|| Instruction::Choose.hint(Click::Choose(preset), label))
+        let text = match discovery {
+            // The figure opens with two sites.
+            Discovery::TwoSites => return None,
+            Discovery::ThreeSites => HintText::ThreeSites,
+            Discovery::Disconnected => HintText::SharedIsp,
+        };
+        Some(Hint::click(Click::Choose(preset), text.text(lang)))
     }
 
     fn view(&self, context: &Context<Click>) -> View {

@@ -76,8 +76,8 @@ texts! {
             "起動済みの Pod に後からマウントすれば速い。どんなリスクがあるのか。",
             "Mounting a volume in a pod that is already running is fast. What are the risks?";
         QuorumQuestion:
-            "etcd メンバーは 3 台、建物は 2 つ。どれを失っても書き込めるか。",
-            "etcd has three members in two buildings. Can you lose either?";
+            "etcd のメンバーは 3 台ある。スイッチ 1 つの故障で止まるのはなぜか。",
+            "etcd has three members. How can one switch stop it?";
         NodeFailureQuestion:
             "同じ表示のターミナルが 2 つ。強制してもデータが壊れないのはどちらか。",
             "Two terminals show the same stuck pod. Which one can you force without losing data?";

@@ -72,7 +72,7 @@ fn expected_picture(link: &str) -> Result<Expected, LinkError> {
         "quorum" => quorum::quorum(body),
         "partition" => quorum::partition(body),
         "slow-vpn" => quorum::slow_vpn(body),
-        "two-clusters" => quorum::two_clusters(body),
+        "majority" => quorum::majority(body),
         "placement" => quorum::placement(body),
         "cold-start" => late_binding::cold_start(body),
         "unmount" | "host-mount" => late_binding::host_mount(figure, body),

@@ -5,10 +5,10 @@
 use crate::Expected;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::Plan;
+use tsunagu_lessons::quorum::majority::SingleFailure;
 use tsunagu_lessons::quorum::partition::{self, Outcome, Partition, Stage};
 use tsunagu_lessons::quorum::placement::Layout;
 use tsunagu_lessons::quorum::slow_vpn::SlowVpn;
-use tsunagu_lessons::quorum::two_clusters::{Site, TwoClusters};
 use tsunagu_model::quorum::{DomainKind, Domains, LinkMargin, VoteCount, World};
 
 pub(crate) fn quorum(body: &str) -> Result<Expected, LinkError> {
@@ -45,20 +45,15 @@ pub(crate) fn slow_vpn(body: &str) -> Result<Expected, LinkError> {
     Ok(expected)
 }
 
-pub(crate) fn two_clusters(body: &str) -> Result<Expected, LinkError> {
-    let clusters = TwoClusters::parse_permalink(body)?;
+pub(crate) fn majority(body: &str) -> Result<Expected, LinkError> {
+    let world = SingleFailure::parse_permalink(body)?.world();
     let mut expected = Expected::default();
-    for site in Site::ALL {
-        let scope = format!("[aria-label={}]", site.name());
-        expected.count(
-            format!("{scope} [data-state=writes]"),
-            clusters.world(site).voters_up().len(),
-        );
-        expected.one(format!(
-            "{scope} [data-version='{}']",
-            clusters.version(site)
-        ));
-    }
+    expect_votes(&mut expected, world.votes());
+    expected.count("[data-state=down]", 3 - world.voters_up().len());
+    expected.count(
+        "[data-figure]:has([data-state=writes])",
+        world.leader().is_some(),
+    );
     Ok(expected)
 }
 

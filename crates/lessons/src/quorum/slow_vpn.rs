@@ -33,9 +33,9 @@ const PLACEMENT: PlacementSpec = PlacementSpec {
         ("site-a", DomainKind::Site),
         ("site-b", DomainKind::Site),
         ("vpn", DomainKind::Link),
-        ("host-2", DomainKind::Host),
+        ("host-1", DomainKind::Host),
     ],
-    voters: &[&["site-a"], &["site-a", "host-2"], &["site-b"]],
+    voters: &[&["site-a", "host-1"], &["site-a"], &["site-b"]],
     links: &[("site-a", "site-b", &["vpn"])],
 };
 
@@ -44,9 +44,9 @@ const PLACEMENT: PlacementSpec = PlacementSpec {
 pub enum Stage {
     /// The leader has stopped, and no follower has timed out yet.
     Silence,
-    /// m1 asks for a vote.
+    /// m2 asks for a vote.
     Election,
-    /// m1 has timed out again before the answer came.
+    /// m2 has timed out again before the answer came.
     Retry,
     /// It goes on like this.
     Result,
@@ -70,7 +70,7 @@ pub struct Message {
 pub struct SlowVpn {
     /// An index into [`ROUND_TRIPS`].
     pub position: usize,
-    /// Whether m2, which leads at first, has failed. Its successor needs a vote from across the VPN.
+    /// Whether m1, which leads at first, has failed. Its successor needs a vote from across the VPN.
     pub is_leader_down: bool,
 }
 
@@ -86,8 +86,8 @@ impl SlowVpn {
     pub fn world(self) -> World {
         let placement = PLACEMENT.build_with(self.round_trip());
         let host = placement.domains_of_kind(DomainKind::Host);
-        let leader = Some(MemberId::numbered(1));
-        let mut world = World::new(placement, Settings::default(), leader).expect("m2 can lead");
+        let leader = Some(MemberId::numbered(0));
+        let mut world = World::new(placement, Settings::default(), leader).expect("m1 can lead");
         if self.is_leader_down {
             // The host exists, so this is never rejected.
             let _ = world.apply(&Command::Fail(host));
@@ -229,27 +229,29 @@ texts! {
             "A slow link goes unnoticed until its vote is needed.";
         RoundTrip: "VPN の往復時間", "Round trip of the VPN";
 
-        Opening: "m2 がリーダーで、書き込める。", "m2 is the leader, and writes commit.";
-        Silence: "m2 が止まり、ハートビートが途絶える。", "m2 is down, and its heartbeats stop.";
+        Opening: "m1 がリーダーで、書き込める。", "m1 is the leader, and writes commit.";
+        Silence: "m1 が止まり、ハートビートが途絶える。", "m1 is down, and its heartbeats stop.";
         Election:
-            "ハートビートが 1 秒来ないので、m1 が m3 に票を求める。",
-            "After 1 s without a heartbeat, m1 asks m3 for its vote.";
+            "ハートビートが 1 秒来ないので、m2 が m3 に票を求める。",
+            "After 1 s without a heartbeat, m2 asks m3 for its vote.";
         Retry:
-            "票が戻る前に時間切れになり、m1 は選挙をやり直す。",
-            "Time runs out before the vote returns, so m1 starts over.";
+            "票が戻る前に時間切れになり、m2 は選挙をやり直す。",
+            "Time runs out before the vote returns, so m2 starts over.";
         Local:
             "m3 の応答は {time} ミリ秒遅れるが、コミットはそれを待たない。",
             "m3 answers each heartbeat {time} ms later, but no commit waits for it.";
-        LocalReason: "m1 と m2 で過半数になる。", "m1 and m2 are a majority.";
+        LocalReason: "m1 と m2 だけで過半数になるからだ。", "m1 and m2 are a majority.";
         Elected:
-            "m1 が選ばれ、コミットのたびに {time} ミリ秒かかる。",
-            "m1 is elected, and every commit takes {time} ms.";
-        AmpleReason: "2 票目は VPN の向こうにしかない。", "The only second vote is across the VPN.";
+            "m2 が選ばれ、コミットのたびに {time} ミリ秒かかる。",
+            "m2 is elected, and every commit takes {time} ms.";
+        AmpleReason:
+            "2 票目が、VPN の向こうにしかないからだ。",
+            "The only second vote is across the VPN.";
         Thin:
-            "m1 は選ばれたが、往復 {time} ミリ秒では、遅延の揺らぎで再選挙になりうる。",
-            "m1 is elected, but at {time} ms per commit, jitter can force a new election.";
+            "m2 は選ばれたが、往復 {time} ミリ秒では、遅延の揺らぎで再選挙になりうる。",
+            "m2 is elected, but at {time} ms per commit, jitter can force a new election.";
         ThinReason:
-            "etcd の推奨は、選挙タイムアウト（1 秒）の 1/10 以内。",
+            "etcd は、選挙タイムアウト（1 秒）の 10 分の 1 以内を勧めている。",
             "etcd advises at most a tenth of the 1 s election timeout.";
         NoLeader:
             "票が毎回間に合わず、何もコミットされない。",
@@ -261,11 +263,15 @@ texts! {
 }
 
 texts! {
-    /// Something to discover, as the question that it answers.
+    /// Something to discover, with the hint for the click that shows it.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Question {
-        Local: "往復に 1 秒以上かかると、書き込みは遅くなる？", "Do writes slow down at a round trip of 1 s or more?";
-        Election: "往復に 1 秒以上かかっても、リーダーを選べる？", "Can a leader be elected at a round trip of 1 s or more?";
+    pub enum Discovery {
+        Local:
+            "「VPN の往復時間」を、右端まで動かしてみよう。",
+            "Drag “Round trip of the VPN” to the end.";
+        Election:
+            "ここでリーダーの「m1」が止まると、向こうの 1 票が必要になる。",
+            "If the leader, “m1”, stops now, the far vote is needed.";
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod answers;
 mod label;
+pub mod majority;
 mod messages;
 pub mod partition;
 pub mod placement;
@@ -14,7 +15,7 @@ use alloc::string::{String, ToString};
 use alloc::vec;
 use alloc::vec::Vec;
 pub use answers::{answers, runbook};
-pub use label::{Label, Question};
+pub use label::{Discovery, HintText, Label};
 use messages::{Advice, Name, Reason, RejectionText, StatusText};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::{Punctuation, fill, list};

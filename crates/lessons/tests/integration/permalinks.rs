@@ -119,6 +119,7 @@ proptest! {
             let _ = node_failure::Scene::ALL.map(|scene| scene.parse_permalink(body));
             let _ = node_failure::unreachable::parse_permalink(body);
             let _ = quorum::slow_vpn::SlowVpn::parse_permalink(body).map(|link| link.margin());
+            let _ = quorum::majority::SingleFailure::parse_permalink(body).map(|it| it.world());
             let _ = quorum::Plan::parse_permalink(body);
             let _ = reclaim::parse_permalink(body);
             let _ = rollout::FigureState::parse_permalink(body);

@@ -104,10 +104,10 @@ async fn host_switches_are_outside_the_site_card() {
 }
 
 #[wasm_bindgen_test]
-async fn only_serializable_reads_work_without_quorum() {
+async fn reads_fail_too_without_quorum() {
     let figure = MountedFigure::new("quorum").await;
     toggle(&figure, "site-a").await;
-    figure.assert_verdict_contains("Default reads fail on m3 too. Only serializable reads work");
+    figure.assert_verdict_contains("Default reads fail on m3 too");
 }
 
 #[wasm_bindgen_test]
@@ -158,11 +158,11 @@ async fn an_isolated_leader_is_replaced_and_causes_no_split_brain() {
 async fn a_slow_vpn_stops_writes_only_once_its_vote_is_needed() {
     let figure = MountedFigure::new("slow-vpn").await;
     figure.slide("[data-action=round-trip]", "5").await;
-    assert_eq!(marked_leaders(&figure), ["m2"]);
+    assert_eq!(marked_leaders(&figure), ["m1"]);
     figure.click_action("toggle-leader").await;
-    assert_eq!(member_states(&figure), "stale down stale");
+    assert_eq!(member_states(&figure), "down stale stale");
     assert_eq!(figure.attribute("[role=switch]", "aria-checked"), "false");
-    for (event, verdict) in ["heartbeats stop", "m1 asks m3", "m1 starts over"]
+    for (event, verdict) in ["heartbeats stop", "m2 asks m3", "m2 starts over"]
         .into_iter()
         .enumerate()
     {
@@ -203,15 +203,15 @@ async fn a_learner_adds_no_vote_but_a_voting_member_does() {
 }
 
 #[wasm_bindgen_test]
-async fn two_clusters_fail_separately_and_drift_apart() {
-    let figure = MountedFigure::new("two-clusters").await;
-    toggle(&figure, "site-a").await;
-    for site in ["site-a", "site-b"] {
-        figure
-            .click(&format!("[aria-label={site}] [data-action=deploy]"))
-            .await;
+async fn one_switch_stops_kubectl_where_one_host_does_not() {
+    let figure = MountedFigure::new("majority").await;
+    for (domain, states, output) in [
+        ("host-3", "writes writes down", "configured"),
+        ("switch-a", "down down stale", "Error from server"),
+        ("switch-a", "writes writes writes", "configured"),
+    ] {
+        toggle(&figure, domain).await;
+        assert_eq!(member_states(&figure), states, "{domain}");
+        assert!(figure.text(".screen").contains(output), "{domain}");
     }
-    toggle(&figure, "site-a").await;
-    assert_eq!(figure.attributes("b", "data-version"), ["1", "2"]);
-    assert!(figure.has_takeaway());
 }

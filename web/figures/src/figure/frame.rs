@@ -169,7 +169,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
 }
 
 /// Renders lines of a terminal. Commands, which start with `$`, are quieter than their output.
-pub(crate) fn transcript(text: &str) -> Html {
+fn transcript(text: &str) -> Html {
     html! {
         <pre class="evidence" lang="en">
             for line in text.split_inclusive('\n') {
@@ -177,6 +177,11 @@ pub(crate) fn transcript(text: &str) -> Html {
             }
         </pre>
     }
+}
+
+/// Renders lines of a terminal that are part of the picture, on a dark screen.
+pub(crate) fn screen(text: &str) -> Html {
+    html! { <div class="screen">{ transcript(text) }</div> }
 }
 
 /// Renders a verdict. If `rejected` is true, it is styled as a failure regardless of its tone.

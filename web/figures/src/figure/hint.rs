@@ -1,6 +1,6 @@
 //! The control that a figure outlines, and the words that name it.
 
-use super::state::{Action, Playback, Tool};
+use super::state::{Action, Tool};
 use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, texts};
 use tsunagu_ui::Label;
@@ -41,6 +41,15 @@ pub(crate) struct Hint<C> {
 }
 
 impl<C> Hint<C> {
+    pub(crate) fn new(action: Action<C>, text: &str) -> Hint<C> {
+        Hint {
+            action,
+            instruction: Instruction::Own,
+            control: text.into(),
+            object: "",
+        }
+    }
+
     /// Returns the hint for a click. `text` names the control in quotation marks.
     pub(crate) fn click(click: C, text: impl Into<String>) -> Hint<C> {
         Instruction::Own.hint(click, &text.into())
@@ -56,30 +65,12 @@ impl<C> Hint<C> {
         }
     }
 
-    /// Returns the hint for a button that several objects have.
-    pub(crate) fn on(object: &'static str, click: C, control: &str) -> Hint<C> {
-        Hint {
-            object,
-            ..Instruction::ClickOn.hint(click, control)
-        }
-    }
-
     /// Returns the offer to start again with Reset.
     pub(crate) fn reset(lang: Lang) -> Hint<C> {
         Hint {
             action: Action::Tool(Tool::Reset),
             instruction: Instruction::Reset,
             control: Label::Reset.text(lang).into(),
-            object: "",
-        }
-    }
-
-    /// Returns the hint to go on to the clock's next event.
-    pub(crate) fn next(lang: Lang) -> Hint<C> {
-        Hint {
-            action: Action::Playback(Playback::Next),
-            instruction: Instruction::Click,
-            control: Label::Next.text(lang).into(),
             object: "",
         }
     }

@@ -3,7 +3,7 @@
 
 use crate::figure::clock::Clock;
 use crate::figure::motion::Cue;
-use crate::figure::{Context, Figure, Hint, State, View, failure_view, figure, transcript};
+use crate::figure::{Context, Figure, Hint, State, View, failure_view, figure, screen};
 use crate::storage::{Column, Line, Orders, Script};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
@@ -188,7 +188,7 @@ impl Picture<'_> {
         html! {
             <div class="cluster" role="group" aria-label={name} data-failure={cluster.failure.as_str()}>
                 <strong>{ name }</strong>
-                { transcript(&kubectl) }
+                { screen(&kubectl) }
                 { self.button("force", UserAction::Force, Text::Force) }
                 <div class="stages">
                     if !self.is_covered {

@@ -5,12 +5,16 @@ mod motion;
 use super::diagram::{ClickTarget, Group, MemberSlot};
 use super::picture::{Badge, DomainSwitch, Picture, domain_name, member_name};
 use crate::figure::motion::Cue;
-use crate::figure::{Clock, Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
+use crate::figure::{
+    Action, Clock, Context, Figure, Hint, Playback, State, View, figure, verdict_view,
+};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
 use tsunagu_lessons::quorum::partition::{self, Click, Outcome, Partition, Side, Stage};
-use tsunagu_lessons::quorum::text::partition::{self as messages, Label, Question, Step};
+use tsunagu_lessons::quorum::text::partition::{
+    self as messages, Discovery, HintText, Label, Step,
+};
 use tsunagu_model::time::Millis;
 use tsunagu_ui::components::Button;
 use yew::prelude::*;
@@ -31,16 +35,16 @@ impl Vpn {
         Vpn { clicks, state }
     }
 
-    /// Returns the question that the last click has answered.
-    fn finding(&self) -> Option<Question> {
+    /// Returns the discovery that the last click has made.
+    fn finding(&self) -> Option<Discovery> {
         let leader = self.state.leader();
         match self.state.outcome {
             Outcome::Committed(_) if Side::of(leader) == Side::Minority => {
-                Some(Question::RemoteCommit)
+                Some(Discovery::RemoteCommit)
             }
-            Outcome::Committed(commit) if commit.via == leader => Some(Question::LocalCommit),
-            Outcome::Failover(Stage::SteppedDown) => Some(Question::Failover),
-            Outcome::Rejected(Click::Write(_), _) => Some(Question::MinorityWrite),
+            Outcome::Committed(commit) if commit.via == leader => Some(Discovery::LocalCommit),
+            Outcome::Failover(Stage::SteppedDown) => Some(Discovery::Failover),
+            Outcome::Rejected(Click::Write(_), _) => Some(Discovery::MinorityWrite),
             _ => None,
         }
     }
@@ -48,7 +52,7 @@ impl Vpn {
 
 impl State for Vpn {
     type Click = Click;
-    type Discovery = Question;
+    type Discovery = Discovery;
 
     fn permalink(&self) -> String {
         partition::permalink(&self.clicks)
@@ -98,41 +102,37 @@ impl State for Vpn {
         self.state.outcome_slug()
     }
 
-    fn discoveries(&self) -> Vec<Question> {
-        Question::ALL.to_vec()
+    fn discoveries(&self) -> Vec<Discovery> {
+        Discovery::ALL.to_vec()
     }
 
-    fn shows(&self, question: Question) -> bool {
-        self.finding() == Some(question)
+    fn shows(&self, discovery: Discovery) -> bool {
+        self.finding() == Some(discovery)
     }
 
-    fn question(&self, question: Question, lang: Lang) -> &'static str {
-        question.text(lang)
-    }
-
-    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
-        use Question::{Failover, LocalCommit, MinorityWrite, RemoteCommit};
+    fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
+        use Discovery::{Failover, LocalCommit, MinorityWrite, RemoteCommit};
         let state = &self.state;
-        let write = |site, side| Hint::on(site, Click::Write(side), Label::Write.text(lang));
+        let reveal = |click| Hint::click(click, discovery.text(lang));
         let is_failing_over = state
             .failover
             .is_some_and(|it| it.stage < Stage::SteppedDown);
-        Some(match (question, Side::of(state.leader())) {
-            (Failover | MinorityWrite, _) if is_failing_over => Hint::next(lang),
-            (MinorityWrite, _) if state.is_cut() => write("site-b", Side::Minority),
+        Some(match (discovery, Side::of(state.leader())) {
+            (Failover | MinorityWrite, _) if is_failing_over => {
+                Hint::new(Action::Playback(Playback::Next), HintText::Next.text(lang))
+            }
+            (MinorityWrite, _) if state.is_cut() => reveal(Click::Write(Side::Minority)),
             _ if state.is_cut() => return None,
             (LocalCommit, Side::Minority) => return None,
             (LocalCommit, Side::Majority) | (RemoteCommit, Side::Minority) => {
-                write("site-a", Side::Majority)
+                reveal(Click::Write(Side::Majority))
             }
             (RemoteCommit | Failover, Side::Majority) => {
                 let member = Side::Minority.first_member();
-                let name = member_name(&state.world, member);
-                Instruction::Click.hint(Click::MoveLeader(member), &name)
+                Hint::click(Click::MoveLeader(member), HintText::MoveLeader.text(lang))
             }
-            (Failover, Side::Minority) | (MinorityWrite, _) => {
-                Instruction::SwitchOff.hint(Click::ToggleVpn, "vpn")
-            }
+            (Failover, Side::Minority) => reveal(Click::ToggleVpn),
+            (MinorityWrite, _) => Hint::click(Click::ToggleVpn, HintText::Cut.text(lang)),
         })
     }
 

@@ -4,6 +4,7 @@
 use super::diagram::{ClickTarget, Diagram, Group};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::quorum::MemberStatus;
+use tsunagu_lessons::quorum::partition::Side;
 use tsunagu_lessons::quorum::text::Label;
 use tsunagu_model::quorum::{DomainId, MemberId, World};
 use tsunagu_ui::components::{Icon, Shape};
@@ -172,7 +173,13 @@ pub(super) fn member_name(world: &World, id: MemberId) -> AttrValue {
     member.map_or_else(AttrValue::default, |member| member.name.to_string().into())
 }
 
-/// Returns the selector of the place where a member sends and receives its messages.
-pub(super) fn member_selector(world: &World, id: MemberId) -> String {
-    format!("[data-member={}] .vote", member_name(world, id))
+/// Returns the selectors of the places that a message passes: its sender, the VPN if it leaves its
+/// site, and its receiver. A straight line would lead through other members, as if they relayed it.
+pub(super) fn route(world: &World, from: MemberId, to: MemberId) -> Vec<String> {
+    let member = |id| format!("[data-member={}] .vote", member_name(world, id));
+    let vpn = (Side::of(from) != Side::of(to)).then(|| "[data-domain=vpn]".to_owned());
+    [Some(member(from)), vpn, Some(member(to))]
+        .into_iter()
+        .flatten()
+        .collect()
 }

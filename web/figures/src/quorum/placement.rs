@@ -3,12 +3,12 @@
 use super::diagram::Group;
 use super::picture::{Badge, Picture, domain_name, member_name};
 use super::votes::VoteBar;
-use crate::figure::{Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
+use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_view};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
 use tsunagu_lessons::quorum::placement::{Finding, FourthMember, Host, Layout, SLUG};
-use tsunagu_lessons::quorum::text::placement::{self as messages, Label, Question};
+use tsunagu_lessons::quorum::text::placement::{self as messages, Discovery, HintText, Label};
 use tsunagu_model::quorum::{DomainId, Domains, MemberId, Numbered, World};
 use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
@@ -48,7 +48,7 @@ impl Placement {
 
 impl State for Placement {
     type Click = Click;
-    type Discovery = Question;
+    type Discovery = Discovery;
 
     fn permalink(&self) -> String {
         self.layout.permalink()
@@ -76,47 +76,44 @@ impl State for Placement {
         "ok"
     }
 
-    fn discoveries(&self) -> Vec<Question> {
-        Question::ALL.to_vec()
+    fn discoveries(&self) -> Vec<Discovery> {
+        Discovery::ALL.to_vec()
     }
 
-    /// The other questions only lead up to the puzzle, so solving it answers them too.
-    fn shows(&self, question: Question) -> bool {
+    /// The other discoveries only lead up to the puzzle, so solving it settles them too.
+    fn shows(&self, discovery: Discovery) -> bool {
         matches!(
-            (question, self.layout.finding()),
-            (Question::SeparateHosts, Finding::MajoritySite(_))
-                | (Question::Learner, Finding::Learner)
-                | (Question::Voter, Finding::FourVoters)
+            (discovery, self.layout.finding()),
+            (Discovery::SeparateHosts, Finding::MajoritySite(_))
+                | (Discovery::Learner, Finding::Learner)
+                | (Discovery::Voter, Finding::FourVoters)
                 | (_, Finding::NoSinglePoint)
         )
     }
 
-    fn question(&self, question: Question, lang: Lang) -> &'static str {
-        question.text(lang)
-    }
-
-    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
-        let choose = |fourth| {
-            Instruction::Choose.hint(Click::SetFourth(fourth), messages::fourth(fourth, lang))
-        };
-        let host = match question {
-            Question::Learner => return Some(choose(FourthMember::Learner)),
-            Question::Voter => return Some(choose(FourthMember::Voter)),
-            Question::SeparateHosts => Host::A2,
-            Question::ThreeSites => Host::C1,
+    fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
+        let choose = |fourth| Hint::click(Click::SetFourth(fourth), discovery.text(lang));
+        let host = match discovery {
+            Discovery::Learner => return Some(choose(FourthMember::Learner)),
+            Discovery::Voter => return Some(choose(FourthMember::Voter)),
+            Discovery::SeparateHosts => Host::A2,
+            Discovery::ThreeSites => Host::C1,
         };
         let member = Placement::movable_member();
         let moved = self.layout.with_member_on(member, host);
         let is_solution =
-            self.layout.fourth() == FourthMember::Absent && Placement::new(moved).shows(question);
+            self.layout.fourth() == FourthMember::Absent && Placement::new(moved).shows(discovery);
         is_solution.then(|| {
             if self.selected == member {
-                Hint::on(host.name(), Click::Move(member, host), "+")
+                Hint::click(Click::Move(member, host), discovery.text(lang))
             } else {
-                let name = member_name(&self.layout.world(), member);
-                Instruction::Choose.hint(Click::Select(member), &name)
+                Hint::click(Click::Select(member), HintText::Select.text(lang))
             }
         })
+    }
+
+    fn new_start(&self, _: Discovery, lang: Lang) -> Hint<Click> {
+        Hint::reset_to_try(HintText::Reset.text(lang))
     }
 
     fn dropped(&self, member: &str, host: &str) -> Option<Click> {
@@ -152,10 +149,7 @@ impl State for Placement {
                 <>
                     { parts.fourth_member_choice() }
                     { picture.render() }
-                    <p class="key">
-                        <span>{ Label::Instructions.text(lang) }</span>
-                        <span>{ parts.single_point_tag() }{ Label::SinglePointLegend.text(lang) }</span>
-                    </p>
+                    <p class="key">{ parts.single_point_tag() }{ Label::SinglePointLegend.text(lang) }</p>
                     <VoteBar {lang} {votes} label={Some(votes_label)} />
                 </>
             },

@@ -1,13 +1,13 @@
 //! The `slow-vpn` figure: a slider for the VPN's round-trip time.
 
 use super::diagram::{ClickTarget, Group, MemberSlot};
-use super::picture::{Badge, Picture, domain_name, member_name, member_selector};
+use super::picture::{Badge, Picture, domain_name, member_name, route};
 use crate::figure::motion::{Cue, Direction, Token};
-use crate::figure::{Clock, Context, Figure, Hint, Instruction, State, View, figure, verdict_view};
+use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_view};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
-use tsunagu_lessons::quorum::slow_vpn::{Question, ROUND_TRIPS, SLUG, SlowVpn, Stage, Text};
+use tsunagu_lessons::quorum::slow_vpn::{Discovery, ROUND_TRIPS, SLUG, SlowVpn, Stage, Text};
 use tsunagu_lessons::quorum::text::partition::round_trip;
 use tsunagu_model::quorum::LinkMargin;
 use tsunagu_model::time::Millis;
@@ -18,8 +18,9 @@ use yew::prelude::*;
 /// The interactive figure.
 pub const FIGURE: Figure = figure!(SLUG, Text::Title, SlowVpn::default());
 
-/// The member that leads at first.
-const LEADER: &str = "m2";
+/// The member that leads at first. It is drawn at the far end, so that no message passes over it
+/// once it has stopped.
+const LEADER: &str = "m1";
 /// How long messages go on being shown after the last stage.
 const TAIL: Millis = Millis(2500);
 /// The shortest playback time in which a message can be seen to travel, in milliseconds.
@@ -41,7 +42,7 @@ pub(crate) enum Click {
 
 impl State for SlowVpn {
     type Click = Click;
-    type Discovery = Question;
+    type Discovery = Discovery;
 
     fn is_small(&self) -> bool {
         true
@@ -73,32 +74,26 @@ impl State for SlowVpn {
         }
     }
 
-    fn discoveries(&self) -> Vec<Question> {
-        Question::ALL.to_vec()
+    fn discoveries(&self) -> Vec<Discovery> {
+        Discovery::ALL.to_vec()
     }
 
-    fn shows(&self, question: Question) -> bool {
+    fn shows(&self, discovery: Discovery) -> bool {
         let without_leader = SlowVpn {
             is_leader_down: true,
             ..*self
         };
         without_leader.margin() == LinkMargin::Exceeded
-            && self.is_leader_down == (question == Question::Election)
+            && self.is_leader_down == (discovery == Discovery::Election)
     }
 
-    fn question(&self, question: Question, lang: Lang) -> &'static str {
-        question.text(lang)
-    }
-
-    fn hint(&self, question: Question, lang: Lang) -> Option<Hint<Click>> {
-        Some(match (question, self.is_leader_down) {
-            (Question::Local, true) => return None,
-            (Question::Election, false) => Instruction::SwitchOff.hint(Click::ToggleLeader, LEADER),
-            _ => Instruction::Slide.hint(
-                Click::Slide(ROUND_TRIPS.len() - 1),
-                Text::RoundTrip.text(lang),
-            ),
-        })
+    fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
+        let (click, text) = match (discovery, self.is_leader_down) {
+            (Discovery::Local, true) => return None,
+            (Discovery::Election, false) => (Click::ToggleLeader, Discovery::Election),
+            _ => (Click::Slide(ROUND_TRIPS.len() - 1), Discovery::Local),
+        };
+        Some(Hint::click(click, text.text(lang)))
     }
 
     fn clock(&self) -> Option<Clock> {
@@ -110,7 +105,7 @@ impl State for SlowVpn {
     fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {
         let (world, mut cues) = (self.world(), Vec::new());
         for message in playback.iter().flat_map(|clock| self.messages(clock.end())) {
-            let route = [message.from, message.to].map(|id| member_selector(&world, id));
+            let route = route(&world, message.from, message.to);
             let hop =
                 MIN_HOP.max(played(world.placement().round_trip(message.from, message.to)) / 2);
             let token = if message.is_heartbeat {
@@ -152,7 +147,7 @@ impl State for SlowVpn {
             }
         };
         let link = |target: &ClickTarget| {
-            html! { <span class="link"><b>{ domain_name(world, target.domain) }</b><small>{ &time }</small></span> }
+            html! { <span class="link" data-domain="vpn"><b>{ domain_name(world, target.domain) }</b><small>{ &time }</small></span> }
         };
         let oninput = context.on_click.reform(|event: InputEvent| {
             let slider: HtmlInputElement = event.target_unchecked_into();

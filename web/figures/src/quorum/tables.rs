@@ -7,7 +7,7 @@ use tsunagu_model::Model;
 use tsunagu_model::quorum::{ClusterFunction, Command, DomainKind, Domains};
 use yew::prelude::*;
 
-/// Compares the example placements. Each name links to that placement in the first figure.
+/// Compares the example placements. Each name links to that placement in the `quorum` figure.
 pub fn placements(lang: Lang) -> Html {
     let row = |preset: Preset| {
         let world = preset.world();

@@ -27,6 +27,9 @@ pub fn sandbox_quorum(slug: &str, body: &str) -> Result<Option<Terminal>, LinkEr
             let (plan, commands) = quorum::Plan::parse_permalink(body)?;
             control_plane(plan.replay(commands).now())
         }
+        quorum::majority::SLUG => {
+            control_plane(&quorum::majority::SingleFailure::parse_permalink(body)?.world())
+        }
         quorum::placement::SLUG => {
             control_plane(&quorum::placement::Layout::parse_permalink(body)?.world())
         }

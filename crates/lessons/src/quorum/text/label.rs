@@ -1,4 +1,4 @@
-//! The lesson's short labels and questions.
+//! The lesson's short labels and hints.
 
 use tsunagu_i18n::texts;
 
@@ -6,10 +6,10 @@ texts! {
     /// A label that does not refer to any simulated object.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "どの拠点なら落ちてもよい？", "Which site can you lose?";
+        Title: "どの配置なら、何に耐える？", "What does each placement survive?";
         Takeaway:
-            "書き込みには、互いに通信できる過半数が要る。台数を増やすより、同時に止まらない場所に置く。",
-            "Writes need a connected majority. Separating the members helps more than adding members.";
+            "台数を増やすより、同時に止まらない場所に分けるほうが効く。",
+            "Separating the members helps more than adding members.";
         Placement: "メンバーの配置", "Member placement";
         Unknown: "？", "?";
         Leader: "リーダー", "leader";
@@ -30,17 +30,30 @@ texts! {
 }
 
 texts! {
-    /// Something to discover, as the question that it answers.
+    /// Something to discover, with the hint for the failure that shows it.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Question {
+    pub enum Discovery {
         TwoSites:
-            "2 拠点のうち site-a が停電したら、書き込みは続く？",
-            "With two sites, do writes continue if site-a loses power?";
+            "「site-a」が停電しても、書き込みは続くだろうか。",
+            "Do writes continue if “site-a” loses power?";
         ThreeSites:
-            "3 拠点に 1 台ずつなら、拠点を 1 つ失っても耐えられる？",
-            "Does one member in each of three sites survive losing a site?";
+            "この配置でも、「site-a」を止めてみよう。",
+            "Fail “site-a” in this placement too.";
         Disconnected:
-            "3 台とも動いているのに、書き込みが止まることはある？",
-            "Can writes stop while all three members are running?";
+            "メンバーには触れず、「isp」だけを止めてみよう。",
+            "Leave the members alone, and fail only “isp”.";
+    }
+}
+
+texts! {
+    /// The hint for a click on the way to a [`Discovery`].
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum HintText {
+        ThreeSites:
+            "「3 拠点」に切り替えると、同じ障害で比べられる。",
+            "Compare that with “three sites”.";
+        SharedIsp:
+            "「3 拠点、ISP 共有」には、見えにくい弱点がある。",
+            "“three sites, one ISP” has a weakness that is easy to miss.";
     }
 }

@@ -58,35 +58,37 @@ texts! {
     /// Status messages for the cluster.
     pub(crate) enum StatusText {
         Healthy:
-            "etcd は {total} 台中 {needed} 台がそろえば書き込める。",
-            "etcd needs {needed} of {total} members to accept writes.";
+            "{total} 台とも動いていて、書き込める。",
+            "All {total} members are up, and writes commit.";
         WritesContinue:
-            "書き込める。残り {count} 台、必要 {needed} 台。",
+            "過半数の {count} 台が残っているので、書き込める。",
             "Writes continue: {count} of {total} left, {needed} needed.";
         WritesStop:
-            "書き込めない。残り {count} 台、必要 {needed} 台。",
+            "{count} 台しか残らず、過半数に届かないので書き込めない。",
             "Writes stop: {count} of {total} left, {needed} needed.";
-        AllDown: "書き込めない。全メンバーが停止。", "Writes stop: all voters are down.";
-        SomeWritable: "書き込めるのは {members} だけ。", "Only {members} can write.";
+        AllDown: "すべてのメンバーが止まったので、書き込めない。", "Writes stop: all voters are down.";
+        SomeWritable: "書き込めるのは {members} だけだ。", "Only {members} can write.";
         Partitioned:
-            "書き込めない。{count} 台が動いているが、互いに通信できない。",
+            "{count} 台が動いているのに、互いに通信できないので書き込めない。",
             "Writes stop: {count} running, but too few reach each other.";
         StaleLogs:
-            "書き込めない。過半数と通信できるメンバーのログが古い。",
+            "過半数と通信できるメンバーのログが古いので、書き込めない。",
             "Writes stop: members that reach a quorum have stale logs.";
         ToleratesNone: "1 台でも失うと止まる。", "Lose any member, and writes stop.";
-        ToleratesOne: "どの 1 台が止まってもよい。", "Any one member can fail.";
+        ToleratesOne:
+            "過半数があればよいので、どの 1 台が止まっても困らない。",
+            "A majority is enough, so any one member can fail.";
         ToleratesMany: "どの {count} 台が止まってもよい。", "Any {count} members can fail.";
         Margin: "あと {count} 台まで失える。", "You can lose {count} more.";
-        NoMargin: "あと 1 台でも失うと止まる。", "Lose one more, and writes stop.";
+        NoMargin: "ただし、あと 1 台でも失えば止まる。", "Lose one more, and writes stop.";
         StaleReads:
-            "{members} では通常の読み取りも失敗する。serializable 指定なら読めるが、値は古いかもしれない。",
-            "Default reads fail on {members} too. Only serializable reads work, and they may be stale.";
+            "{members} では、通常の読み取りも失敗する。",
+            "Default reads fail on {members} too.";
         SharedDependency:
             "{domains} の障害で、1 台も残らなかった。",
             "Losing {domains} stopped every member.";
         ConnectivityCounts:
-            "稼働台数ではなく、相互に通信できる台数で決まる。",
+            "数に入るのは、互いに通信できるメンバーだけだからだ。",
             "Only connected members count toward quorum.";
         SingleFailure: "{domains} の障害で停止", "stops without {domains}";
         MultipleFailures: "{count} か所の障害で停止", "stops after {count} failures";

@@ -16,7 +16,7 @@ texts! {
     pub enum Label {
         Title: "VPN が切れたら？", "What if the VPN goes down?";
         Takeaway:
-            "VPN でつないでも、票は増えず遅延が増える。切れたときに書き込めるのは、過半数のいる側だけ。",
+            "VPN で増えるのは遅延で、票ではない。切れれば、過半数の側しか書き込めない。",
             "A VPN adds latency, not votes. When it fails, only the side with the majority can write.";
         Write: "書き込む", "Write here";
         MakeLeader: "リーダーにする", "Make it the leader";
@@ -25,36 +25,48 @@ texts! {
 }
 
 texts! {
-    /// Something to discover, as the question that it answers.
+    /// Something to discover, with the hint for the click that shows it.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Question {
+    pub enum Discovery {
         LocalCommit:
-            "リーダーのいる site-a での書き込みは、VPN を待つ？",
-            "With the leader in site-a, does a write there wait for the VPN?";
+            "まずはリーダーのいる site-a で、「書き込む」を押してみよう。",
+            "Start in the leader's own site, site-a, with “Write here”.";
         RemoteCommit:
-            "リーダーが site-b にいると、書き込みにどれだけかかる？",
-            "How long does a write take with the leader in site-b?";
+            "同じ site-a の「書き込む」に、今度はどれだけかかるだろう。",
+            "How long will “Write here” take in site-a now?";
         Failover:
-            "リーダーが VPN の向こうに取り残されると、どうなる？",
-            "What happens to a leader that the VPN cuts off?";
+            "ここで「vpn」を切ると、リーダーが少数派に取り残される。",
+            "Cut the “vpn”, and the leader is stranded on the smaller side.";
         MinorityWrite:
-            "site-b は、独立したクラスターとして書き込める？",
-            "Can site-b continue as a separate cluster?";
+            "取り残された site-b でも、「書き込む」を試しておこう。",
+            "Try “Write here” in the isolated site-b.";
+    }
+}
+
+texts! {
+    /// The hint for a click on the way to a [`Discovery`].
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum HintText {
+        MoveLeader:
+            "「m3」を押すと、リーダーが VPN の向こうに移る。",
+            "A click on “m3” moves the leader across the VPN.";
+        Cut: "「vpn」を切って、2 つの拠点を分断してみよう。", "Cut the “vpn” to split the sites.";
+        Next: "「次へ」で、時間を進められる。", "“Next” moves the clock on.";
     }
 }
 
 texts! {
     /// The sentences of the verdict.
     enum Message {
-        Leads: "リーダーは {leader}。", "{leader} is the leader.";
+        Leads: "いまのリーダーは {leader} だ。", "{leader} is the leader.";
         NearbyVote:
-            "コミットには {total} 票中 {needed} 票が要る。2 票目は同じ拠点にある。",
+            "コミットには {total} 票中 {needed} 票が要るが、2 票目は同じ拠点で得られる。",
             "A commit needs {needed} of {total} votes, and the second is in the same site.";
         RemoteVote:
-            "コミットには {total} 票中 {needed} 票が要る。2 票目は VPN の向こうにしかない。",
+            "コミットに要る 2 票目は、VPN の向こうにしかない。",
             "A commit needs {needed} of {total} votes, and the second must come over the VPN.";
         Committed:
-            "コミットできた（VPN を待った時間は {count} ミリ秒）。",
+            "コミットできた。VPN を待った時間は {count} ミリ秒だ。",
             "The write commits, and the VPN added {count} ms.";
         NoCrossing:
             "site-a だけで過半数がそろうので、m3 の応答は待たない。",
@@ -68,12 +80,10 @@ texts! {
         BothCross:
             "リーダーに届けるのに 1 往復、2 票目を得るのにもう 1 往復かかる。",
             "It takes one round trip to reach the leader, and another to get a second vote.";
-        WriteFails:
-            "1 票ではリーダーを選べず、{member} からは書き込めない。",
-            "The write through {member} fails: one vote cannot elect a leader.";
+        WriteFails: "{member} からは書き込めない。", "The write through {member} fails.";
         CannotLead: "{member} はリーダーになれない。", "{member} cannot become the leader.";
         NoSecondCluster:
-            "site-b の票は {total} 票中 1 票。リーダーを選べないので、第 2 のクラスターにはならない。",
+            "site-b は {total} 票中 1 票でリーダーを選べないので、別のクラスターにもならない。",
             "With 1 of {total} votes, site-b cannot elect a leader, so it never becomes a second cluster.";
         WriteHangs: "書き込みは終わらない。", "The write hangs.";
         NoTransfer: "いまはリーダーを移せない。", "Leadership cannot be transferred now.";
@@ -83,7 +93,7 @@ texts! {
         NoSecondVote:
             "{member} はまだリーダーのつもりで受け付けるが、2 票目が届かない。",
             "{member} still acts as the leader and accepts it, but gets no second vote.";
-        StillLeads: "リーダーは {leader} のまま。", "{leader} is still the leader.";
+        StillLeads: "リーダーは {leader} のままだ。", "{leader} is still the leader.";
         NoTimeout:
             "選挙タイムアウトの前に VPN が戻った。",
             "The VPN came back within the election timeout.";
@@ -98,13 +108,13 @@ texts! {
             "site-a が {leader} を選び、書き込みが再開した。",
             "site-a elects {leader}, and writes resume.";
         TwoLeaders:
-            "リーダーを名乗るメンバーは 2 台になるが、コミットできるのは {leader} だけ。",
+            "リーダーを名乗るメンバーは 2 台になるが、コミットできるのは {leader} だけだ。",
             "Two members now claim to be the leader, but only {leader} can commit.";
         SteppedDown:
             "{member} が降格し、リーダーは {leader} だけになった。",
             "{member} steps down, which leaves {leader} as the only leader.";
         NoMajorityHeard:
-            "選挙タイムアウトの間、過半数からの応答がなかったため。",
+            "選挙タイムアウトが過ぎても、過半数から応答がなかったからだ。",
             "It has not heard from a majority for a whole election timeout.";
         Rejoined: "m3 がフォロワーとして復帰した。", "m3 rejoins as a follower.";
         CaughtUp:

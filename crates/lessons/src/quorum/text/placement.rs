@@ -12,34 +12,44 @@ texts! {
     /// A label of the figure.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "メンバーをどこに置く？", "Where should the members run?";
+        Title: "どこに置けばよい？", "Where should they run?";
         Takeaway:
-            "どの拠点の障害にも耐えるには、投票メンバーを 3 拠点に 1 台ずつ置く。ラーナーでは代わりにならない。",
-            "To survive any site failure, use three sites with one voting member each. Learners do not vote.";
-        Fourth: "4 台目（m4）", "Fourth member (m4)";
+            "どの拠点を失っても耐えるには、3 つの拠点に 1 票ずつ置く。",
+            "To survive any site, put one vote in each of three.";
+        Fourth: "4 台目", "Fourth";
         Absent: "なし", "none";
         Learner: "ラーナー", "learner";
         Voter: "投票メンバー", "voting member";
-        Instructions:
-            "メンバーをドラッグするか、選んで ＋ を押す。",
-            "Drag a member, or select it and click +.";
         SinglePoint: "SPOF", "SPOF";
         SinglePointLegend: "失うと書き込みが止まる", "Losing it stops writes";
     }
 }
 
 texts! {
-    /// Something to discover, as the question that it answers.
+    /// Something to discover, with the hint for the click that shows it.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Question {
+    pub enum Discovery {
         SeparateHosts:
-            "2 拠点のまま、ホストを分ければ十分？",
-            "In two sites, is it enough to give each member its own host?";
+            "まずは host-2 の「+」で、m2 を別のホストに分けよう。",
+            "Give m2 a host of its own, with “+” on host-2.";
         Learner:
-            "ラーナーを witness として足せば、1 票になる？",
-            "Does a learner, added as a “witness”, provide a vote?";
-        Voter: "4 台目が投票メンバーなら、どうなる？", "Does a fourth voting member help?";
-        ThreeSites: "3 台だけで、単一障害点をなくせる？", "Can three members have no single point of failure?";
+            "第 3 の拠点に「ラーナー」を足せば、決着がつくだろうか。",
+            "Will a “learner” in a third site break the tie?";
+        Voter: "「投票メンバー」なら、票は確かに増える。", "A “voting member” does add a vote.";
+        ThreeSites:
+            "host-5 の「+」で、m2 を第 3 の拠点に移してみよう。",
+            "Move m2 to the third site, with “+” on host-5.";
+    }
+}
+
+texts! {
+    /// The hint for a click on the way to a [`Discovery`].
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum HintText {
+        Select: "動かすのは「m2」だけでよい。", "Only “m2” needs to move.";
+        Reset:
+            "実は 3 台のままで解ける。「リセット」して考えてみよう。",
+            "Three members are enough. “Reset”, and see how.";
     }
 }
 
@@ -54,13 +64,13 @@ texts! {
             "どの拠点を失っても、{total} 票中 {count} 票が残る。",
             "Losing any site leaves {count} of {total} votes.";
         SharedHost:
-            "{domain} の 1 台のホストが止まるだけで、書き込みが止まる。",
+            "{domain} のホストが 1 台止まるだけで、書き込めなくなる。",
             "One host in {domain} holds enough votes to stop writes.";
         MajoritySite:
             "2 拠点では、どう分けても片方に半数以上が集まる。",
             "With two sites, one always has at least half the votes.";
         Learner:
-            "ラーナーの m4 に票はなく、{domain} は単一障害点のまま。",
+            "ラーナーの m4 には票がないので、{domain} は単一障害点のままだ。",
             "The learner, m4, has no vote, so losing {domain} still stops writes.";
         FourVoters:
             "m4 で 1 票増えたが、必要な票も増えた。",

@@ -124,8 +124,8 @@ fn two_site_verdicts_render_as_expected() {
     assert_eq!(
         verdict_text(&world, Lang::Ja),
         [
-            "etcd は 3 台中 2 台がそろえば書き込める。",
-            "どの 1 台が止まってもよい。"
+            "3 台とも動いていて、書き込める。",
+            "過半数があればよいので、どの 1 台が止まっても困らない。"
         ]
     );
     assert_eq!(
@@ -137,16 +137,13 @@ fn two_site_verdicts_render_as_expected() {
     assert_eq!(
         verdict_text(&world, Lang::Ja),
         [
-            "書き込めるのは m1 と m2 だけ。",
-            "m3 では通常の読み取りも失敗する。serializable 指定なら読めるが、値は古いかもしれない。"
+            "書き込めるのは m1 と m2 だけだ。",
+            "m3 では、通常の読み取りも失敗する。"
         ]
     );
     assert_eq!(
         verdict_text(&world, Lang::En),
-        [
-            "Only m1 and m2 can write.",
-            "Default reads fail on m3 too. Only serializable reads work, and they may be stale."
-        ]
+        ["Only m1 and m2 can write.", "Default reads fail on m3 too."]
     );
     let site = world.placement().recommend_change(DomainKind::Site);
     assert_eq!(

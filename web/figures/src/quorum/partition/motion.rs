@@ -2,7 +2,7 @@
 
 use crate::figure::Clock;
 use crate::figure::motion::{Cue, Direction, Token};
-use crate::quorum::picture::member_selector;
+use crate::quorum::picture::route;
 use tsunagu_lessons::quorum::partition::{Click, Outcome, Partition, Side, Stage};
 use tsunagu_model::quorum::MemberId;
 
@@ -80,12 +80,10 @@ impl Script<'_> {
             return Some(start);
         }
         let world = &self.state.world;
-        let member = |id| member_selector(world, id);
-        let crosses_vpn = Side::of(from) != Side::of(to);
-        let mut route = vec![member(from)];
-        route.extend(crosses_vpn.then(|| "[data-domain=vpn]".to_owned()));
+        let mut route = route(world, from, to);
         let duration = LOCAL_HOP + SLOWDOWN * world.placement().round_trip(from, to).0 as u32 / 2;
-        if crosses_vpn && self.state.is_cut() {
+        if Side::of(from) != Side::of(to) && self.state.is_cut() {
+            route.pop();
             self.cues.push(Cue::travel(
                 start,
                 duration,
@@ -95,7 +93,6 @@ impl Script<'_> {
             ));
             return None;
         }
-        route.push(member(to));
         self.cues.push(Cue::travel(
             start,
             duration,

@@ -1,0 +1,57 @@
+//! The texts of the `majority` figure.
+
+use super::TemplateArgs;
+use crate::Verdict;
+use tsunagu_i18n::{Lang, texts};
+use tsunagu_model::quorum::World;
+
+texts! {
+    /// A label of the figure.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Title: "3 台あれば、1 つ壊れても平気？", "Three members: can any one thing fail?";
+        Takeaway:
+            "3 台あっても、2 台が同じものに頼っていれば、それ 1 つで止まる。",
+            "If two members depend on one thing, that one thing stops all three.";
+    }
+}
+
+texts! {
+    /// Something to discover, with the hint for the click that shows it.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Discovery {
+        Survives:
+            "試しに、「host-1」の電源を抜いてみよう。",
+            "Put it to the test, and pull the plug on “host-1”.";
+        Stops:
+            "壊れるのが「switch-a」1 つでも、平気だろうか。",
+            "Is it the same if the one thing is “switch-a”?";
+    }
+}
+
+texts! {
+    /// The reason that writes stop.
+    enum Reason {
+        Shared:
+            "{members} は、どちらも {domains} に頼っていたからだ。",
+            "{members} both depended on {domains}.";
+    }
+}
+
+/// Reports whether writes are accepted and, if they are not, what the lost members had in common.
+#[must_use]
+pub fn verdict(world: &World, lang: Lang) -> Verdict {
+    let verdict = super::verdict(world, lang);
+    if world.leader().is_some() {
+        return verdict;
+    }
+    let args = TemplateArgs {
+        domains: world.failed(),
+        members: world.placement().voters().difference(world.voters_up()),
+        ..TemplateArgs::default()
+    };
+    Verdict {
+        reason: args.fill(Reason::Shared.text(lang), world, lang),
+        ..verdict
+    }
+}

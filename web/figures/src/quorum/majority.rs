@@ -1,0 +1,102 @@
+//! The `majority` figure: one thing fails at a time, and `kubectl apply` works or does not.
+
+use super::{ClickTarget, FailurePicture, failed_write};
+use crate::figure::{Context, Figure, Hint, State, View, failure_view, figure, screen};
+use crate::terminal::prompted;
+use std::rc::Rc;
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink::LinkError;
+use tsunagu_lessons::quorum::majority::{SLUG, SingleFailure};
+use tsunagu_lessons::quorum::text::majority::{self as messages, Discovery, Label};
+use tsunagu_model::quorum::DomainId;
+use yew::prelude::*;
+
+/// The interactive figure.
+pub const FIGURE: Figure = figure!(SLUG, Label::Title, SingleFailure::default());
+
+/// What `kubectl apply` prints while the cluster accepts writes.
+const APPLIED: &str = "$ kubectl apply -f app.yaml\ndeployment.apps/shop configured";
+
+impl State for SingleFailure {
+    /// The domain to fail instead of the current one, or `None` to repair that.
+    type Click = Option<DomainId>;
+    type Discovery = Discovery;
+
+    fn is_small(&self) -> bool {
+        true
+    }
+
+    fn permalink(&self) -> String {
+        SingleFailure::permalink(*self)
+    }
+
+    fn restore(&self, body: &str) -> Result<SingleFailure, LinkError> {
+        SingleFailure::parse_permalink(body)
+    }
+
+    fn apply(&mut self, click: Option<DomainId>) {
+        self.failed = click;
+    }
+
+    fn outcome(&self) -> &'static str {
+        self.world().leader().map_or("no-leader", |_| "ok")
+    }
+
+    fn discoveries(&self) -> Vec<Discovery> {
+        Discovery::ALL.to_vec()
+    }
+
+    /// The failure that is survived only sets up the other, so a reader is not sent back for it.
+    fn shows(&self, discovery: Discovery) -> bool {
+        match discovery {
+            Discovery::Survives => self.failed.is_some(),
+            Discovery::Stops => self.world().leader().is_none(),
+        }
+    }
+
+    fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Option<DomainId>>> {
+        let name = match discovery {
+            Discovery::Survives => "host-1",
+            Discovery::Stops => "switch-a",
+        };
+        let domain = self.world().placement().domain_named(name);
+        Some(Hint::click(domain, discovery.text(lang)))
+    }
+
+    fn view(&self, context: &Context<Option<DomainId>>) -> View {
+        let (world, lang) = (Rc::new(self.world()), context.lang);
+        let failed = world.failed();
+        let onclick = context.on_click.reform(move |target: ClickTarget| {
+            target
+                .dependencies
+                .is_satisfied(failed)
+                .then_some(target.domain)
+        });
+        let error = failed_write(&world, true).as_ref().map(prompted);
+        View {
+            class: "quorum".into(),
+            body: html! {
+                <>
+                    <FailurePicture {lang} world={world.clone()} mark_leader=false next={context.next.flatten()} {onclick} />
+                    { screen(error.as_deref().unwrap_or(APPLIED)) }
+                </>
+            },
+            verdict: failure_view(messages::verdict(&world, lang)),
+            takeaway: Label::Takeaway.text(lang),
+            ..View::default()
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::figure::testing::explore;
+
+    #[test]
+    fn the_hints_work_in_every_state() {
+        let domains = SingleFailure::default().world().placement().domain_ids();
+        let clicks = Vec::from_iter(domains.iter().map(Some));
+        explore(SingleFailure::default(), &clicks, State::permalink);
+    }
+}
