@@ -2,38 +2,40 @@
 import { readFileSync } from 'node:fs';
 import { ready, repoPath } from './setup.mjs';
 
-/** The maximum height of each figure in pixels, in a 688 px column and on a 360 px screen. */
+/** The height of a small phone in pixels, which a figure must fit in every state. */
+const PHONE = 667;
+
+/** The maximum height of each figure in pixels, in a 688 px column and on a 375 px screen. */
 export const maxHeights = {
-  provision: { wide: 400, narrow: 480 },
-  'attach-mount': { wide: 520, narrow: 620 },
-  sharing: { wide: 520, narrow: 620 },
-  moving: { wide: 560, narrow: 720 },
-  zones: { wide: 560, narrow: 720 },
-  volumes: { wide: 600, narrow: 760 },
-  rollout: { wide: 640, narrow: 840 },
-  unreachable: { wide: 640, narrow: 760 },
-  downtime: { wide: 520, narrow: 660 },
-  failover: { wide: 560, narrow: 800 },
+  provision: { wide: 400, narrow: PHONE },
+  'attach-mount': { wide: 520, narrow: PHONE },
+  sharing: { wide: 520, narrow: PHONE },
+  moving: { wide: 560, narrow: PHONE },
+  zones: { wide: 560, narrow: PHONE },
+  volumes: { wide: 600, narrow: PHONE },
+  rollout: { wide: 640, narrow: PHONE },
+  unreachable: { wide: 640, narrow: PHONE },
+  downtime: { wide: 520, narrow: PHONE },
+  failover: { wide: 560, narrow: PHONE },
+  'pv-size': { wide: 440, narrow: PHONE },
+  'pv-class': { wide: 440, narrow: PHONE },
+  'pv-node': { wide: 520, narrow: PHONE },
+  reclaim: { wide: 480, narrow: PHONE },
+  rebind: { wide: 480, narrow: PHONE },
+  unmount: { wide: 560, narrow: PHONE },
+  'host-mount': { wide: 640, narrow: PHONE },
+  'cold-start': { wide: 640, narrow: PHONE },
+  'late-binding': { wide: 640, narrow: PHONE },
+  partition: { wide: 640, narrow: PHONE },
+  'slow-vpn': { wide: 440, narrow: PHONE },
+  placement: { wide: 640, narrow: PHONE },
+  majority: { wide: 520, narrow: PHONE },
+  'request-path': { wide: 440, narrow: PHONE },
+  outage: { wide: 640, narrow: PHONE },
+  // These offer every combination, and are folded at the end of their lessons.
   'node-failure': { wide: 620, narrow: 920 },
-  'pv-size': { wide: 440, narrow: 580 },
-  'pv-class': { wide: 440, narrow: 620 },
-  'pv-node': { wide: 520, narrow: 720 },
   'pv-binding': { wide: 640, narrow: 960 },
-  reclaim: { wide: 480, narrow: 660 },
-  rebind: { wide: 480, narrow: 660 },
-  unmount: { wide: 560, narrow: 700 },
-  'host-mount': { wide: 640, narrow: 700 },
-  'cold-start': { wide: 640, narrow: 710 },
-  'late-binding': { wide: 640, narrow: 760 },
   quorum: { wide: 520, narrow: 760 },
-  partition: { wide: 640, narrow: 610 },
-  'slow-vpn': { wide: 440, narrow: 580 },
-  placement: { wide: 640, narrow: 810 },
-  majority: { wide: 520, narrow: 580 },
-  'request-path': { wide: 440, narrow: 580 },
-  'shared-domains': { wide: 560, narrow: 840 },
-  'third-site': { wide: 600, narrow: 920 },
-  outage: { wide: 640, narrow: 960 },
 };
 
 /** Returns the figures that the article of a lesson inserts, in reading order. */
@@ -70,8 +72,6 @@ export const clocks = {
   'cold-start': ['[data-action="start"]'],
   partition: ['[data-member="m3"]', '[data-domain="vpn"]'],
   'slow-vpn': ['[data-action="round-trip"]'],
-  'request-path': ['[data-part="storage"]'],
-  outage: ['[data-domain="node-a1"]'],
 };
 
 /** Returns the URL path of the lesson that has a figure. */

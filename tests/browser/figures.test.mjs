@@ -13,7 +13,7 @@ const RANDOM_CLICKS = isFullRun ? 200 : 30;
 const MAX_HINTS = 40;
 
 /** The viewport widths in pixels. On the wide one, the page's margins leave a 688 px column. */
-const screens = { wide: 720, narrow: 360 };
+const screens = { wide: 720, narrow: 375 };
 
 /**
  * Runs in the page. Defines `window.inspect`, which checks the layout of the figure, saves a DOM

@@ -167,21 +167,17 @@ test(
 );
 
 test(
-  'outage: failing a site, changing the example, undo and reset',
+  'outage: an order, the search for the broken part, and reset',
   { url: '/page/ja/outage/', reducedMotion: 'reduce' },
   async ({ page }) => {
     const figure = figureNamed(page, 'outage');
-    const site = figure.locator('[data-domain="site-a"]');
-    await site.focus();
+    await figure.locator('[data-shop="A"] [data-action="order"]').focus();
     await press(page, 'Enter');
-    assert.equal(await outcome(figure), 'no-quorum-no-service');
-    assert.ok(await hasFocus(site), 'the focus is kept');
-    await figure.locator('[data-control="example"] :checked').focus();
-    await press(page, 'ArrowRight');
-    assert.equal(await outcome(figure), 'partial-service');
-    await figure.locator('[data-action="undo"]').focus();
-    await press(page, 'Enter');
-    assert.equal(await outcome(figure), 'no-quorum-no-service');
+    const storage = figure.locator('[data-part="storage"]');
+    await tabTo(storage);
+    await press(page, 'Space');
+    assert.equal(await storage.getAttribute('aria-pressed'), 'true');
+    assert.ok(await hasFocus(storage), 'the focus is kept');
     await figure.locator('[data-action="reset"]').focus();
     await press(page, 'Space');
     assert.equal(await outcome(figure), 'ok');

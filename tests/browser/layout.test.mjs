@@ -12,7 +12,7 @@ import { runActions } from './actions.mjs';
 
 const midway = 'attach node-a, mount node-a, mount node-a, attach node-b';
 
-// figures.test.mjs covers 360 and 688 px. A 656 px screen leaves a 624 px column.
+// figures.test.mjs covers 375 and 688 px. A 656 px screen leaves a 624 px column.
 const combinations = [320, 656].flatMap(width => ['ja', 'en'].map(lang => ({ width, lang })));
 for (const [{ width, lang }, slugs] of distribute(sample(Object.keys(lessons), 4), combinations)) {
   test(
@@ -137,38 +137,6 @@ test(
       });
     });
     assert.deepEqual(nonSystemColors, []);
-  },
-);
-
-/** Runs in the page. Returns the buttons that are misplaced or too small to tap. */
-const misplacedButtons = (figure, minHeight) =>
-  [...figure.querySelectorAll('[data-domain]')].flatMap(button => {
-    const box = button.getBoundingClientRect();
-    const isMisplaced = enclosure => {
-      const { left, right, top, bottom } = enclosure.getBoundingClientRect();
-      const isInside = box.left > left && box.right < right && box.top > top && box.bottom < bottom;
-      return isInside !== enclosure.contains(button);
-    };
-    const enclosures = [...figure.querySelectorAll('[data-enclosure]')];
-    return box.height < minHeight || enclosures.some(isMisplaced) ? [button.dataset.domain] : [];
-  });
-
-test(
-  'outage: each box encloses exactly its own domains',
-  { url: '/page/en/outage/' },
-  async ({ page }) => {
-    const figure = page.locator('[data-figure="outage"]');
-    for (const example of ['two-sites', 'three-sites']) {
-      await choose(figure, 'example', example);
-      for (const [width, minHeight] of [
-        [720, 24],
-        [360, 44],
-      ]) {
-        await page.setViewportSize({ width, height: 900 });
-        const misplaced = await figure.evaluate(misplacedButtons, minHeight);
-        assert.deepEqual(misplaced, [], `${example}, ${width} px`);
-      }
-    }
   },
 );
 

@@ -28,10 +28,8 @@ export type FigureName =
   | 'placement'
   | 'slow-vpn'
   | 'quorum'
-  | 'request-path'
-  | 'shared-domains'
-  | 'third-site'
   | 'outage'
+  | 'request-path'
   | 'playground';
 
 /** The attributes of the element, which are also the props of the Vue component. */

@@ -7,6 +7,8 @@
 //! - [`quorum`](tsunagu_model::quorum) for etcd leadership and reachability,
 //! - [`cluster`](tsunagu_model::cluster) for controllers, kubelets and pods.
 //!
+//! The figures are [`inquiry`] and [`request_path`].
+//!
 //! This module adds only the rules that connect them: which requests each load balancer can serve,
 //! and what depends on a failed storage backend.
 //!
@@ -41,21 +43,18 @@
 
 mod advice;
 mod example;
-mod health;
+pub mod inquiry;
 mod layout;
-mod nesting;
 mod report;
 pub mod request_path;
 mod rule;
 mod service;
 mod simulation;
-pub mod state;
 pub mod text;
 mod world;
 
 pub use advice::{RunbookStep, runbook_steps};
 pub use example::Example;
-pub use health::{Health, ServiceStatus};
 pub use layout::{AppSpec, Layout, Machine, MachineRole};
 pub use report::{LoadBalancerReport, OutageReport, Recovery, VolumeReport, WorkloadReport};
 pub use rule::{Rejection, Rule};

@@ -16,9 +16,14 @@ use tsunagu_why::Cause;
 
 /// Returns the diagnosed cause for the state in a permalink code.
 fn cause(code: &str) -> Option<Cause> {
-    let state = tsunagu_parser::read(&output(code)?);
+    cause_of(&output(code)?)
+}
+
+/// Returns the diagnosed cause for the output of a terminal.
+fn cause_of(output: &str) -> Option<Cause> {
+    let state = tsunagu_parser::read(output);
     let diagnostics = tsunagu_why::diagnose_all(&state, tsunagu_i18n::Lang::En);
-    assert_eq!(diagnostics.unparsed_lines, [], "{code}");
+    assert_eq!(diagnostics.unparsed_lines, [], "{output}");
     diagnostics.items.first().map(|diagnostic| diagnostic.cause)
 }
 
@@ -98,12 +103,8 @@ fn states_that_no_hint_leads_to_are_diagnosed() {
 
 #[test]
 fn outage_and_sandbox_diagnoses_match_their_figures() {
-    let outage = |example, domain| {
-        use outage::state::{Scene, UserAction};
-        cause(&Scene::Full.permalink(&[
-            UserAction::SelectExample(example),
-            UserAction::ToggleFailure(domain),
-        ]))
+    let outage = |example: outage::Example, domain| {
+        cause_of(&terminal::during_outage(&example.after_losing(domain)).dump()?)
     };
     assert_eq!(
         outage(outage::Example::TwoSites, "hv-a"),

@@ -139,14 +139,9 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ),
     ("Writes continue", &["true"]),
     ("stops writes", &["m1 Ready", "m3 Ready"]),
-    ("Changes are blocked", &["no leader"]),
-    ("etcd has quorum, but", &["! no leader", "1/1 Running"]),
-    (
-        "Changes still work",
-        &["! no leader", "Running", "Ready control-plane"],
-    ),
-    ("node-a1 is unconfirmed", &["node-a1 NotReady"]),
-    ("only on store-a", &["node-a1 NotReady"]),
+    ("orders go through", &["Running node-b1"]),
+    ("load balancer cannot reach", &["node-b1 NotReady"]),
+    ("has no other node", &["node-b1 NotReady", "Pending"]),
 ];
 
 /// Checks states against [`CLAIMS`], and records the phrases that occurred.

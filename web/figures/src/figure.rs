@@ -24,7 +24,7 @@ pub(crate) use clock::Clock;
 pub(crate) use demo::Demo;
 pub(crate) use drag::NewPod;
 pub(crate) use frame::{failure_view, frame, screen, verdict_view};
-pub(crate) use hint::{Hint, Instruction};
+pub(crate) use hint::Hint;
 pub(crate) use settings::{SettingChoices, SettingOption};
 #[cfg(test)]
 pub(crate) use state::Tool;

@@ -74,16 +74,8 @@ pub const CLUSTER: Bundle = Bundle {
 /// The figures that run the `cluster` and `quorum` simulators together.
 pub const OUTAGE: Bundle = Bundle {
     name: "outage",
-    figures: &[
-        outage::request_path::FIGURE,
-        outage::SHARED_DOMAINS,
-        outage::THIRD_SITE,
-        outage::FIGURE,
-    ],
-    style: concat!(
-        include_str!("outage/request_path.css"),
-        include_str!("outage/outage.css"),
-    ),
+    figures: &[outage::FIGURE, outage::request_path::FIGURE],
+    style: include_str!("outage/outage.css"),
 };
 
 /// The figures that run only the `sandbox` or the `quorum` simulator.

@@ -6,7 +6,7 @@
 mod cluster;
 mod sandbox_quorum;
 
-pub use cluster::{chapter, cluster, outage};
+pub use cluster::{chapter, cluster, during_outage, outage};
 pub use sandbox_quorum::sandbox_quorum;
 
 use crate::storage::Orders;
@@ -191,14 +191,7 @@ mod tests {
 
     #[test]
     fn kubectl_has_a_caveat_while_no_load_balancer_is_left() {
-        let caveat = |example| {
-            use outage::state::{Scene, UserAction};
-            let actions = [
-                UserAction::SelectExample(example),
-                UserAction::ToggleFailure("lb-a"),
-            ];
-            terminal(&Scene::Full.permalink(&actions)).caveat
-        };
+        let caveat = |example: outage::Example| during_outage(&example.after_losing("lb-a")).caveat;
         assert_eq!(
             caveat(outage::Example::TwoSites),
             Some(Caveat::LoadBalancerDown)

@@ -73,8 +73,8 @@ texts! {
             "イメージのタグを変えただけなのに、ローリングアップデートが終わらないのはなぜか。",
             "You only changed the image tag. Why does the rolling update never finish?";
         LateBindingQuestion:
-            "起動済みの Pod に後からマウントすれば速い。どんなリスクがあるのか。",
-            "Mounting a volume in a pod that is already running is fast. What are the risks?";
+            "使い終わった Pod を消しただけで、ユーザーのファイルまで消えるのはなぜか。",
+            "You only deleted a used pod. Why are the user's files gone?";
         QuorumQuestion:
             "etcd のメンバーは 3 台ある。スイッチ 1 つの故障で止まるのはなぜか。",
             "etcd has three members. How can one switch stop it?";
@@ -82,8 +82,8 @@ texts! {
             "同じ表示のターミナルが 2 つ。強制してもデータが壊れないのはどちらか。",
             "Two terminals show the same stuck pod. Which one can you force without losing data?";
         OutageQuestion:
-            "ノード、ラック、または拠点が停止した。API に書き込めるか。アプリは使えるか。",
-            "A node, a rack or a site fails. Does the API accept writes, and do your apps stay up?";
+            "etcd が正常な店と、止まっている店がある。注文できるのはどちらか。",
+            "One shop's etcd is healthy, and the other's is down. Which one takes your order?";
         PvBindingQuestion:
             "10G の PV は、10Gi の要求に足りるか。候補が複数あれば、どれが選ばれるか。",
             "Is a 10G volume enough for a 10Gi request? And if several fit, which one wins?";

@@ -61,13 +61,11 @@ fn expected_picture(link: &str) -> Result<Expected, LinkError> {
     if let Some(scene) = lessons::pv_binding::Scene::from_slug(figure) {
         return pv_binding::expected(scene, body);
     }
-    if let Some(scene) = lessons::outage::state::Scene::from_slug(figure) {
-        return outage::expected(scene, body);
-    }
     match figure {
         "unreachable" => node_failure::unreachable(body),
         "reclaim" | "rebind" => reclaim::expected(body),
-        "request-path" => outage::expected_request_path(body),
+        "outage" => outage::inquiry(body),
+        "request-path" => outage::request_path(body),
         "rollout" => rollout::expected(body),
         "quorum" => quorum::quorum(body),
         "partition" => quorum::partition(body),

@@ -146,14 +146,19 @@ fn workloads_recovered_by_taint(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::outage::Example;
-    use crate::outage::state::{OutageDuration, Scenario};
+    use crate::outage::{Command, Example, Outage};
+    use tsunagu_model::Model;
+    use tsunagu_model::quorum::Domains;
+    use tsunagu_model::time::Millis;
 
     /// Returns whether the simulated state meets the step's preconditions.
     fn is_justified(step: &RunbookStep, layout: &Layout, report: &OutageReport) -> bool {
         let state = &report.during_outage;
-        let down = layout.affected_by(report.outage.failed);
-        let is_up = |machine| !down.contains(layout.machine_domain(machine));
+        let is_up = |machine: usize| {
+            layout.machines()[machine]
+                .dependencies
+                .is_satisfied(report.outage.failed)
+        };
         let any_up = |role| layout.machines_with_role(role).any(is_up);
         let is_node_up = |node| layout.node_machine(node).is_some_and(is_up);
         let has_running_pod = |node| {
@@ -183,14 +188,12 @@ mod tests {
     fn every_step_agrees_with_the_simulated_state() {
         for example in Example::ALL {
             for domain in example.domains() {
-                for duration in OutageDuration::ALL {
-                    let scenario = Scenario {
-                        example,
-                        failed_domain: Some(domain),
-                        duration,
-                        moment: None,
-                    };
-                    let world = scenario.simulate();
+                for duration in [Some(Millis::minutes(1)), Some(Millis::minutes(15)), None] {
+                    let scenario = (example, domain, duration);
+                    let mut world = example.world();
+                    let failed = Domains::singleton(world.domain_named(domain).expect("a domain"));
+                    let outage = Command::SimulateOutage(Outage { failed, duration });
+                    world.apply(&outage).expect("a valid outage");
                     let report = world.report().expect("a domain has failed");
                     let steps = runbook_steps(world.layout(), report);
                     for step in &steps {
@@ -199,7 +202,7 @@ mod tests {
                             "{scenario:?}: {step:?}"
                         );
                     }
-                    if steps.is_empty() && duration != OutageDuration::Permanent {
+                    if steps.is_empty() && duration.is_some() {
                         let mut apps = report.workloads.iter();
                         assert!(
                             report.write_recovery.is_guaranteed()

@@ -1,9 +1,10 @@
 //! Two small example clusters with similar machines and different placements of the etcd members.
 
 use super::layout::{AppSpec, Layout, Machine, MachineRole};
-use super::world::World;
-use serde::{Deserialize, Serialize};
+use super::simulation::Outage;
+use super::world::{Command, World};
 use strum::{VariantArray, VariantNames};
+use tsunagu_model::Model;
 use tsunagu_model::names::Name;
 use tsunagu_model::quorum::{
     Dependencies, Domain, DomainId, DomainKind, Domains, Link, LinkEnds, Numbered,
@@ -12,20 +13,7 @@ use tsunagu_model::time::Millis;
 use tsunagu_model::variants;
 
 /// An example cluster.
-#[derive(
-    Clone,
-    Copy,
-    Debug,
-    PartialEq,
-    Eq,
-    PartialOrd,
-    Ord,
-    Hash,
-    Serialize,
-    Deserialize,
-    VariantNames,
-    VariantArray,
-)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames, VariantArray)]
 pub enum Example {
     /// Two sites. Site A has two etcd members on one hypervisor and the only load balancer. Site B
     /// has one member.
@@ -216,6 +204,22 @@ impl Example {
     #[must_use]
     pub fn world(self) -> World {
         World::new(self.layout())
+    }
+
+    /// Returns the state after one of the [`domains`](Example::domains) has been down for 15
+    /// minutes, which is long enough for pods to be evicted. For any other name, nothing has failed.
+    #[must_use]
+    pub fn after_losing(self, domain: &str) -> World {
+        let mut world = self.world();
+        if let Ok(id) = world.domain_named(domain) {
+            let outage = Outage {
+                failed: Domains::singleton(id),
+                duration: Some(Millis::minutes(15)),
+            };
+            // The domain belongs to this cluster, so the command is never rejected.
+            let _ = world.apply(&Command::SimulateOutage(outage));
+        }
+        world
     }
 }
 

@@ -74,48 +74,6 @@ impl OutageReport {
             .unwrap_or_default()
     }
 
-    /// Returns the first whole second after each change to the pods or the availability of an app,
-    /// in order. The first change is the failure itself.
-    #[must_use]
-    pub fn changes(&self) -> Vec<Millis> {
-        let pods = self
-            .workloads
-            .iter()
-            .flat_map(|it| &it.working)
-            .map(|it| it.0);
-        let served = self
-            .balancers
-            .iter()
-            .flat_map(|it| &it.served)
-            .flatten()
-            .map(|it| it.0);
-        let mut times = Vec::from_iter(
-            pods.chain(served)
-                .map(|time| Millis((time.0 / 1000 + 1) * 1000)),
-        );
-        times.sort_unstable();
-        times.dedup();
-        times
-    }
-
-    /// Returns whether a workload gained a working pod in the last second of the outage.
-    pub(crate) fn has_just_gained_pods(&self, workload: usize) -> bool {
-        let [before, after] = self.last_second(&self.workloads[workload].working);
-        before < after
-    }
-
-    /// Returns whether requests to a workload stopped failing at its stale endpoints in that second.
-    pub(crate) fn has_just_pruned_endpoints(&self, workload: usize) -> bool {
-        let change = [Availability::Some(Rule::StaleEndpoints), Availability::All].map(Some);
-        (self.balancers.iter()).any(|it| self.last_second(&it.served[workload]) == change)
-    }
-
-    /// Returns the values of a series at both ends of the last second of the outage.
-    fn last_second<T: Copy>(&self, series: &TimeSeries<T>) -> [Option<T>; 2] {
-        let Millis(end) = self.just_before_recovery();
-        [end.saturating_sub(1000), end].map(|time| state_at(series, Millis(time)))
-    }
-
     /// Returns whether a load balancer is up at the end of the outage. `kubectl` needs one.
     #[must_use]
     pub fn has_load_balancer(&self) -> bool {
@@ -346,6 +304,13 @@ impl Checkpoint {
             .filter(|(_, pod)| pod.process_running && is_owned_by(pod, workload))
             .filter_map(|(_, pod)| pod.node_id())
             .collect()
+    }
+
+    /// Returns whether the API lists a ready pod of the workload.
+    #[must_use]
+    pub fn has_ready_pod(&self, workload: WorkloadId) -> bool {
+        let mut pods = self.cluster.pods();
+        pods.any(|(_, pod)| pod.ready && !pod.removed && is_owned_by(pod, workload))
     }
 
     /// Returns why a workload lacks some of its pods. While the API is not writable, stopped pods

@@ -1,8 +1,7 @@
 //! The `request-path` figure, which shows the parts that a request to an app depends on. etcd is
 //! not one of them.
 
-use super::state::{DomainName, OutageDuration, Scenario};
-use super::{Availability, Example};
+use super::{Availability, Example, World};
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -49,7 +48,7 @@ impl Part {
     }
 
     /// Returns the failure domain that takes this part down.
-    const fn domain(self) -> DomainName {
+    const fn domain(self) -> &'static str {
         match self {
             Part::Etcd => "hv-a",
             Part::LoadBalancer => "lb-a",
@@ -67,28 +66,46 @@ pub struct Status {
     pub failed: Option<Part>,
     /// Whether etcd has quorum.
     pub has_quorum: bool,
+    /// The number of etcd members that are up, of three.
+    pub members_up: usize,
+    /// Whether the API lists the app's pod as ready.
+    pub is_pod_ready: bool,
     /// Whether requests to the app succeed.
     pub availability: Availability,
 }
 
+/// Returns the cluster in which this part, if any, has been down for 15 minutes.
+#[must_use]
+pub fn world(failed: Option<Part>) -> World {
+    match failed {
+        Some(part) => Example::TwoSites.after_losing(part.domain()),
+        None => Example::TwoSites.world(),
+    }
+}
+
 impl Status {
-    /// Simulates the result of the clicks.
+    /// Simulates the failure of a part, if any.
     #[must_use]
-    pub fn after(clicks: &[Part]) -> Status {
-        let failed = failed_part(clicks);
-        let scenario = Scenario {
-            example: Example::TwoSites,
-            failed_domain: failed.map(Part::domain),
-            duration: OutageDuration::FifteenMinutes,
-            moment: None,
+    pub fn new(failed: Option<Part>) -> Status {
+        let world = world(failed);
+        let (now, availability) = match world.report() {
+            Some(report) => (&report.during_outage, report.availability(SHOP)),
+            None => (&world.healthy_checkpoint(), Availability::All),
         };
-        let world = scenario.simulate();
-        let report = world.report();
+        let shop = now.cluster.workloads().nth(SHOP);
         Status {
             failed,
-            has_quorum: report.is_none_or(|report| report.during_outage.quorum.leader().is_some()),
-            availability: report.map_or(Availability::All, |report| report.availability(SHOP)),
+            has_quorum: now.quorum.leader().is_some(),
+            members_up: now.quorum.voters_up().len(),
+            is_pod_ready: shop.is_some_and(|(id, _)| now.has_ready_pod(id)),
+            availability,
         }
+    }
+
+    /// Returns whether every request to the app succeeds.
+    #[must_use]
+    pub fn is_served(self) -> bool {
+        self.availability == Availability::All
     }
 
     /// Returns `ok`, `no-quorum`, or the slug of the rule that makes requests fail.
@@ -136,14 +153,14 @@ mod tests {
 
     #[test]
     fn losing_etcd_does_not_stop_requests() {
-        let status = Status::after(&[Part::Etcd]);
+        let status = Status::new(Some(Part::Etcd));
         assert!(!status.has_quorum);
         assert_eq!(status.availability, Availability::All);
     }
 
     #[test]
     fn each_part_on_the_path_stops_requests_despite_quorum() {
-        let statuses = Part::PATH.map(|part| Status::after(&[part]));
+        let statuses = Part::PATH.map(|part| Status::new(Some(part)));
         assert!(statuses.iter().all(|status| status.has_quorum));
         assert_eq!(
             statuses.map(Status::outcome),
@@ -158,7 +175,7 @@ mod tests {
 
     #[test]
     fn a_second_click_restores_the_part() {
-        assert_eq!(Status::after(&[Part::Vpn, Part::Vpn]), Status::after(&[]));
+        assert_eq!(failed_part(&[Part::Vpn, Part::Vpn]), None);
     }
 
     #[test]

@@ -1,15 +1,14 @@
 //! Messages for [`crate::outage`].
 
+mod impact;
+pub mod inquiry;
 mod messages;
 pub mod request_path;
 mod runbook;
-mod verdict;
 
-pub use messages::{Label, Question};
+pub use impact::impact;
+pub use messages::Label;
 pub use runbook::runbook;
-pub use verdict::{
-    availability_label, cause_label, initial_verdict, progress, recovery_label, verdict,
-};
 
 use crate::outage::{Layout, OutageReport, Rule, WorkloadReport};
 use alloc::format;
@@ -19,7 +18,6 @@ use messages::{Fragment, Reason};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::list;
 use tsunagu_model::names::{Name, NodeId};
-use tsunagu_model::quorum::Domains;
 
 /// Returns the rationale for a rule.
 #[must_use]
@@ -72,15 +70,6 @@ fn with_counts(names: &[&str]) -> Vec<String> {
         });
     }
     labels
-}
-
-fn domain_list(layout: &Layout, ids: Domains, lang: Lang) -> String {
-    let names: Vec<&str> = ids
-        .iter()
-        .filter_map(|id| layout.domains().get(id.index()))
-        .map(|domain| &*domain.name)
-        .collect();
-    join_names(&names, lang)
 }
 
 fn workload_name<'a>(report: &'a OutageReport, app: &WorkloadReport) -> &'a str {

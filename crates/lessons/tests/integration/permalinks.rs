@@ -112,7 +112,7 @@ proptest! {
             for scene in Scene::ALL {
                 let _ = Session::parse_permalink(scene, body);
             }
-            let _ = outage::state::Scene::Full.parse_permalink(body);
+            let _ = outage::inquiry::Inquiry::parse_permalink(body);
             let _ = Race::parse_permalink(body);
             let _ = HostMount::parse_permalink(body).map(|it| HostMount::replay(&it));
             let _ = GuideRun::parse_permalink(body);
@@ -192,7 +192,6 @@ fn an_overlong_link_is_rejected_before_decoding() {
 #[test]
 fn figure_encodings_are_stable() {
     let vpn = Domains::singleton(DomainId::numbered(2));
-    let outage = vec![outage::state::UserAction::ToggleFailure("hv-a")];
     let links = [
         demo(
             Settings::default(),
@@ -211,7 +210,7 @@ fn figure_encodings_are_stable() {
         GuideRun::permalink(&[Omission::Unmount]),
         quorum::Plan::from_preset(quorum::Preset::TwoSites)
             .permalink(&[tsunagu_model::quorum::Command::Fail(vpn)]),
-        outage::state::Scene::Full.permalink(&outage),
+        outage::request_path::permalink(&[outage::request_path::Part::Vpn]),
         rollout::FigureState {
             scenario: rollout::Scenario::new(rollout::Setup::NoSurge, rollout::Target::OtherNode),
             frame: 3,
@@ -225,7 +224,7 @@ fn figure_encodings_are_stable() {
         "v1.reclaim.AgAB.8b1e62",
         "v1.late-binding.AQI.899a5b",
         "v1.quorum.AAABAGToBwABAAQ.b922eb",
-        "v1.outage.AQEEaHYtYQ.0e7fb8",
+        "v1.request-path.AQI.1ea790",
         "v1.rollout.AgEBAw.259158",
     ];
     assert_eq!(links, expected);

@@ -3,7 +3,6 @@
 use crate::text::PageText;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::Example;
-use tsunagu_lessons::outage::state::{Scene, UserAction};
 use yew::prelude::*;
 
 pub(super) const EXAMPLES: [(PageText, &str); 8] = [
@@ -58,12 +57,8 @@ pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html
 
 /// Returns the site outage example. Unlike the others, it is output of the `outage` simulation.
 fn site_outage() -> String {
-    let code = Scene::Full.permalink(&[
-        UserAction::SelectExample(Example::ThreeSites),
-        UserAction::ToggleFailure("site-a"),
-    ]);
-    tsunagu_figures::terminal::observe(&code)
-        .ok()
-        .and_then(|terminal| terminal?.dump())
+    let world = Example::ThreeSites.after_losing("site-a");
+    tsunagu_figures::terminal::during_outage(&world)
+        .dump()
         .unwrap_or_default()
 }

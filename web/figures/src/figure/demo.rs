@@ -7,7 +7,6 @@ use super::state::{Action, Playback, State, Tool};
 use std::mem::discriminant;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::template::Punctuation;
 use yew::prelude::*;
 
 /// The state of a figure, its history as permalink codes, and what the reader has discovered.
@@ -103,10 +102,8 @@ impl<S: State> Demo<S> {
     /// Returns the next action toward the [`goal`](Demo::goal) and the text of its hint, or `None`
     /// if there is no goal, or the reader is still watching the last step.
     pub(crate) fn hint(&self, lang: Lang) -> Option<(Action<S::Click>, String)> {
-        let (goal, hint) = self.goal(lang).filter(|_| !self.is_result_pending)?;
-        let text = [self.state.question(goal, lang), &hint.text(lang)];
-        let text = text.join(Punctuation::Space.text(lang));
-        Some((hint.action, text.trim_start().into()))
+        let (_, hint) = self.goal(lang).filter(|_| !self.is_result_pending)?;
+        Some((hint.action, hint.text))
     }
 
     /// Returns whether to sum up the figure. That must not give away a result before it has played.

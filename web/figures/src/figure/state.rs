@@ -86,11 +86,6 @@ pub(crate) trait State: Clone + 'static {
     /// Returns whether this state shows a discovery, under settings in which it makes its point.
     fn shows(&self, discovery: Self::Discovery) -> bool;
 
-    /// Returns the question that a discovery answers. It opens every hint on the way there.
-    fn question(&self, _discovery: Self::Discovery, _lang: Lang) -> &'static str {
-        ""
-    }
-
     /// Returns the next action toward a discovery that this state does not show, or `None` if the
     /// reader would have to take something back to get there. Repeating the action must reach the
     /// discovery, and every discovery must be within reach of the opening state.

@@ -2,7 +2,6 @@
 
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::Example;
-use tsunagu_lessons::outage::state::{OutageDuration, Scenario};
 use tsunagu_lessons::outage::text::{self as messages, Label};
 use tsunagu_ui::inline_code;
 use yew::prelude::*;
@@ -11,19 +10,13 @@ use yew::prelude::*;
 /// 15 minutes, and the steps to take.
 pub fn view(lang: Lang) -> Html {
     let row = |domain| {
-        let scenario = Scenario {
-            example: Example::TwoSites,
-            failed_domain: Some(domain),
-            duration: OutageDuration::FifteenMinutes,
-            moment: None,
-        };
-        let world = scenario.simulate();
+        let world = Example::TwoSites.after_losing(domain);
         let report = world.report()?;
         let steps = messages::runbook(&world, report, lang);
         Some(html! {
             <tr key={domain}>
                 <td><code>{ domain }</code></td>
-                <td>{ messages::verdict(world.layout(), report, lang).summary }</td>
+                <td>{ messages::impact(world.layout(), report, lang) }</td>
                 <td>
                     { for steps.iter().map(|step| html! { <p>{ inline_code(step) }</p> }) }
                     if steps.is_empty() {
@@ -50,14 +43,12 @@ pub fn view(lang: Lang) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use tsunagu_lessons::outage::state::UserAction;
 
     #[test]
     fn warning_that_a_node_is_still_running_lists_only_powered_on_nodes() {
         let mut warnings = 0;
         for domain in Example::TwoSites.domains() {
-            let clicks = [UserAction::ToggleFailure(domain)];
-            let world = Scenario::after(&clicks).simulate();
+            let world = Example::TwoSites.after_losing(domain);
             let report = world.report().expect("a domain has failed");
             let steps = messages::runbook(&world, report, Lang::En);
             for step in steps.iter().filter(|step| step.contains("still running")) {

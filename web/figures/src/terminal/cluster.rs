@@ -4,7 +4,7 @@ use super::sandbox_quorum::etcd;
 use super::{Caveat, Dump, Terminal, get_nodes};
 use std::fmt::Write;
 use tsunagu_lessons::node_failure::unreachable;
-use tsunagu_lessons::outage::state::Scenario;
+use tsunagu_lessons::outage::request_path;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::volumes::{self, Scene, Session, to_cluster};
 use tsunagu_lessons::{node_failure, outage, pv_binding, reclaim, rollout};
@@ -113,10 +113,12 @@ fn csi_calls(cluster: &volumes::Cluster) -> Vec<String> {
 /// # Errors
 /// If the body is not a state of the figure.
 pub fn outage(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
-    let actions = outage::state::Scene::from_slug(slug).map(|scene| scene.parse_permalink(body));
-    Ok(actions
-        .transpose()?
-        .map(|actions| during_outage(Scenario::after(&actions))))
+    // The other figure has none, since it would give away the part that broke.
+    if slug != request_path::SLUG {
+        return Ok(None);
+    }
+    let failed = request_path::failed_part(&request_path::parse_permalink(body)?);
+    Ok(Some(during_outage(&request_path::world(failed))))
 }
 
 /// The [`Observe`](super::Observe) function of [`CLUSTER`](crate::CLUSTER).
@@ -228,10 +230,10 @@ fn pv_binding(scene: pv_binding::Scene, clicks: &[pv_binding::UserAction]) -> Te
     terminal(&world, &history, &[claim, class], &[Claims, Volumes, Pods])
 }
 
-/// Shows the moment on the clock. Without a leader, `kubectl` gets no response, so only etcd can
-/// be queried.
-fn during_outage(scenario: Scenario) -> Terminal {
-    let world = scenario.simulate();
+/// Returns the terminal of a cluster at the end of its outage, if it has one. Without a leader,
+/// `kubectl` gets no response, so only etcd can be queried.
+#[must_use]
+pub fn during_outage(world: &outage::World) -> Terminal {
     let Some(report) = world.report() else {
         return whole_cluster(&world.healthy_checkpoint(), &[]);
     };

@@ -9,7 +9,7 @@ use yew::prelude::*;
 pub struct HintOrTakeawayProps {
     /// The display language.
     pub lang: Lang,
-    /// A question with the instruction to use the highlighted control, if there is one to suggest.
+    /// The words that lead to the highlighted control, if there is one to suggest.
     pub hint: Option<AttrValue>,
     /// The sentence that sums up the figure, once the reader has discovered everything.
     pub takeaway: Option<AttrValue>,

@@ -9,15 +9,15 @@ texts! {
     /// A label without placeholders.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "リクエストはどこを通る？", "What does a request need?";
-        Request: "shop へのリクエスト", "A request to shop";
-        Write: "API サーバーの etcd 書き込み", "API server's write to etcd";
-        Succeeds: "成功", "succeeds";
-        Fails: "失敗", "fails";
+        Title: "止めてみると、どうなる？", "What does each part take down?";
+        Request: "店への注文", "An order";
+        Api: "Kubernetes API", "The Kubernetes API";
+        Succeeds: "動いている", "up";
+        Fails: "止まっている", "down";
         Down: "停止中", "down";
         Takeaway:
-            "クォーラムが守るのは書き込みだけ。リクエストは etcd を通らない。",
-            "Quorum keeps etcd writable, but requests to an app do not use it.";
+            "etcd が正常でも、通り道のどこか 1 つが止まれば注文は届かない。",
+            "With etcd healthy, any one part on the way can still stop an order.";
         Etcd: "etcd", "etcd";
         LoadBalancer: "ロードバランサー", "Load balancer";
         Vpn: "VPN", "VPN";
@@ -32,37 +32,54 @@ texts! {
         Etcd: "3 台中 2 台が必要", "needs 2 of 3 members";
         LoadBalancer: "拠点 A の入口", "site A's entry point";
         Vpn: "拠点 A と B を結ぶ", "links sites A and B";
-        Node: "shop の Pod を実行", "runs shop's only pod";
-        Storage: "shop のデータを保持", "holds shop's volume";
+        Node: "拠点 B で Pod を実行", "runs the pod in site B";
+        Storage: "注文を保存する", "keeps the orders";
     }
 }
 
 texts! {
-    /// A question that prompts the reader to take a component down.
-    enum Hint {
-        Etcd: "etcd が 2 台止まったら、ユーザーは気づく？", "If two etcd members stop, do users notice?";
-        LoadBalancer: "etcd は無事でロードバランサーが止まったら？", "What if etcd is up, but the load balancer fails?";
-        Vpn: "マシンはすべて動いていて、VPN だけ切れたら？", "What if every machine is up, and only the VPN fails?";
-        Node: "ノードが止まったら、Pod は別のノードに移れる？", "If the node fails, can its pod move to another one?";
-        Storage: "ストレージが止まったら、etcd にデータの複製はある？", "If the storage fails, does etcd have a copy of the data?";
+    /// Something to discover, with the hint for the click that shows it.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Discovery {
+        LoadBalancer:
+            "入口の「ロードバランサー」から止めてみよう。",
+            "Start at the front door, with the “Load balancer”.";
+        Vpn:
+            "「VPN」が切れるだけなら、マシンは 1 台も止まらない。",
+            "Cutting the “VPN” stops no machine at all.";
+        Node:
+            "「ノード」の故障なら、Kubernetes が直してくれるだろうか。",
+            "Will Kubernetes recover from a failed “Node”?";
+    }
+}
+
+impl Discovery {
+    /// Returns the part to take down.
+    #[must_use]
+    pub const fn part(self) -> Part {
+        match self {
+            Discovery::LoadBalancer => Part::LoadBalancer,
+            Discovery::Vpn => Part::Vpn,
+            Discovery::Node => Part::Node,
+        }
     }
 }
 
 texts! {
     /// The one-sentence outcome.
     enum Summary {
-        Healthy: "クォーラムがあり、shop も使える。", "etcd has quorum, and shop works.";
+        Healthy: "クォーラムがあり、注文も通る。", "etcd has quorum, and orders go through.";
         NoQuorum:
-            "クォーラムがなく変更はできないが、shop は応答を続ける。",
-            "Without quorum nothing can be changed, but shop keeps answering.";
+            "Kubernetes API は使えないが、注文は通り続ける。",
+            "The Kubernetes API is down, but the shop keeps answering.";
         LoadBalancerDown:
-            "Pod は動いているが、ユーザーも kubectl も接続先がない。",
-            "The pod is running, but users and kubectl have nothing to connect to.";
+            "Pod も API も動いているが、ユーザーにも kubectl にも接続先がない。",
+            "The pod and the API are running, but users and kubectl have nothing to connect to.";
         NoRoute:
             "Pod は拠点 B で動いているが、拠点 A からは届かない。",
             "The pod is running in site B, which the load balancer cannot reach.";
         NoPod:
-            "ボリュームのある拠点 B にほかのノードがなく、Pod は移れない。",
+            "ボリュームのある拠点 B にはほかのノードがないので、Pod は移れない。",
             "The pod cannot move: its volume is in site B, which has no other node.";
         StorageDown:
             "Pod は I/O を待ち続け、etcd にもボリュームの複製はない。",
@@ -77,24 +94,21 @@ pub struct PartText {
     pub name: &'static str,
     /// What the part does.
     pub role: &'static str,
-    /// A question that prompts the reader to take the part down.
-    pub hint: &'static str,
 }
 
-/// Returns the name, role and hint of a component.
+/// Returns the name and the role of a component.
 #[must_use]
 pub fn part(part: Part, lang: Lang) -> PartText {
-    let (name, role, hint) = match part {
-        Part::Etcd => (Label::Etcd, Role::Etcd, Hint::Etcd),
-        Part::LoadBalancer => (Label::LoadBalancer, Role::LoadBalancer, Hint::LoadBalancer),
-        Part::Vpn => (Label::Vpn, Role::Vpn, Hint::Vpn),
-        Part::Node => (Label::Node, Role::Node, Hint::Node),
-        Part::Storage => (Label::Storage, Role::Storage, Hint::Storage),
+    let (name, role) = match part {
+        Part::Etcd => (Label::Etcd, Role::Etcd),
+        Part::LoadBalancer => (Label::LoadBalancer, Role::LoadBalancer),
+        Part::Vpn => (Label::Vpn, Role::Vpn),
+        Part::Node => (Label::Node, Role::Node),
+        Part::Storage => (Label::Storage, Role::Storage),
     };
     PartText {
         name: name.text(lang),
         role: role.text(lang),
-        hint: hint.text(lang),
     }
 }
 

@@ -37,7 +37,7 @@ use std::fmt::Write;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::text as messages;
 use tsunagu_lessons::outage::{
-    Availability, Checkpoint, Command, Example, Layout, MachineRole, Outage, OutageReport, Outcome,
+    Availability, Checkpoint, Command, Example, Layout, MachineRole, Outage, OutageReport,
     Recovery, RunbookStep, runbook_steps,
 };
 use tsunagu_model::Model;
@@ -291,28 +291,6 @@ fn tables_match_reviewed_snapshots() {
 }
 
 #[test]
-fn verdict_mentions_a_single_load_balancer_only_if_it_failed() {
-    let all_nodes = ["hv-a", "node-a1", "node-a2", "node-b1"];
-    for (example, names, is_blamed) in [
-        (Example::TwoSites, &["site-a"][..], true),
-        (Example::TwoSites, &all_nodes[..], false),
-        (Example::ThreeSites, &["site-a", "site-b"][..], false),
-    ] {
-        let mut world = example.world();
-        let domain = |name: &&str| world.layout().domain_named(name).unwrap();
-        let outage = Outage {
-            failed: names.iter().map(domain).collect(),
-            duration: None,
-        };
-        world.apply(&Command::SimulateOutage(outage)).unwrap();
-        let report = world.report().unwrap();
-        assert_eq!(report.outcome(), Outcome::Neither, "{names:?}");
-        let reason = messages::verdict(world.layout(), report, Lang::En).reason;
-        assert_eq!(reason.contains("only load balancer"), is_blamed, "{reason}");
-    }
-}
-
-#[test]
 fn every_result_renders_in_both_languages() {
     for example in Example::ALL {
         let mut world = example.world();
@@ -324,11 +302,10 @@ fn every_result_renders_in_both_languages() {
             world.apply(&command).unwrap();
             for lang in Lang::ALL {
                 let report = world.report().unwrap();
-                let verdict = messages::verdict(world.layout(), report, lang);
-                let verdict = [verdict.summary, verdict.reason];
+                let impact = messages::impact(world.layout(), report, lang);
                 for text in messages::runbook(&world, report, lang)
                     .into_iter()
-                    .chain(verdict)
+                    .chain([impact])
                 {
                     assert!(
                         !text.is_empty() && !text.contains(['?', '{', '}']),

@@ -1,0 +1,141 @@
+//! The `outage` figure: two shops, of which only the one with the alarming dashboard takes orders.
+//! The reader bets on one, and then looks for the part that broke the other.
+
+use super::request_path::Part;
+use crate::permalink::{self, LinkError};
+use alloc::string::String;
+use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
+
+/// The figure's name in permalinks.
+pub const SLUG: &str = "outage";
+
+/// A copy of the `shop` app, in a cluster of its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+pub enum Shop {
+    /// Its etcd is healthy, and its storage is down.
+    A,
+    /// Its etcd has lost quorum.
+    B,
+}
+
+impl Shop {
+    /// Both shops.
+    pub const ALL: [Shop; 2] = [Shop::A, Shop::B];
+
+    /// Returns the part of its cluster that is down.
+    #[must_use]
+    pub const fn broken_part(self) -> Part {
+        match self {
+            Shop::A => Part::Storage,
+            Shop::B => Part::Etcd,
+        }
+    }
+}
+
+/// Something that the reader does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Click {
+    /// Sends an order to a shop.
+    Order(Shop),
+    /// Checks a part on the path to shop A.
+    Inspect(Part),
+}
+
+/// What the reader has tried. Nothing in the clusters changes.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Inquiry {
+    /// Each click once, with the latest at the end.
+    clicks: Vec<Click>,
+}
+
+impl Inquiry {
+    /// Records a click.
+    pub fn apply(&mut self, click: Click) {
+        self.clicks.retain(|&earlier| earlier != click);
+        self.clicks.push(click);
+    }
+
+    /// Returns the latest click.
+    #[must_use]
+    pub fn last(&self) -> Option<Click> {
+        self.clicks.last().copied()
+    }
+
+    /// Returns whether the reader has made this click.
+    #[must_use]
+    pub fn has_tried(&self, click: Click) -> bool {
+        self.clicks.contains(&click)
+    }
+
+    /// Returns whether the reader has found the part that broke shop A.
+    #[must_use]
+    pub fn is_solved(&self) -> bool {
+        self.has_tried(Click::Inspect(Shop::A.broken_part()))
+    }
+
+    /// Returns a link to this state.
+    #[must_use]
+    pub fn permalink(&self) -> String {
+        permalink::create(SLUG, &self.clicks)
+    }
+
+    /// Decodes the body of a link.
+    ///
+    /// # Errors
+    /// [`LinkError::InvalidState`] if the body is malformed, or inspects a part that is not drawn.
+    pub fn parse_permalink(body: &str) -> Result<Inquiry, LinkError> {
+        let inquiry = Inquiry {
+            clicks: permalink::read(body)?,
+        };
+        let is_drawn = |click: &Click| match click {
+            Click::Order(_) => true,
+            Click::Inspect(part) => {
+                Part::PATH.contains(part) && inquiry.has_tried(Click::Order(Shop::A))
+            }
+        };
+        let is_valid = inquiry.clicks.iter().all(is_drawn);
+        is_valid.then_some(inquiry).ok_or(LinkError::InvalidState)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::outage::request_path::Status;
+
+    #[test]
+    fn the_shop_that_looks_healthy_is_down_and_the_other_works() {
+        let [a, b] = Shop::ALL.map(|shop| Status::new(Some(shop.broken_part())));
+        assert_eq!(
+            (a.members_up, a.has_quorum, a.is_pod_ready, a.is_served()),
+            (3, true, true, false)
+        );
+        assert_eq!(
+            (b.members_up, b.has_quorum, b.is_served()),
+            (1, false, true)
+        );
+    }
+
+    /// The verdicts tell the reader that the dashboard rules out the other parts.
+    #[test]
+    fn no_other_part_on_the_path_fails_with_a_healthy_dashboard() {
+        for part in [Part::Vpn, Part::Node] {
+            assert!(!Status::new(Some(part)).is_pod_ready, "{part:?}");
+        }
+        let world = crate::outage::request_path::world(Some(Part::LoadBalancer));
+        assert!(!world.report().expect("an outage").has_load_balancer());
+    }
+
+    #[test]
+    fn a_link_cannot_inspect_a_part_that_is_not_drawn() {
+        let parse = |clicks: &[Click]| {
+            Inquiry::parse_permalink(permalink::body(&permalink::create(SLUG, &clicks))).is_ok()
+        };
+        let order = Click::Order(Shop::A);
+        assert!(parse(&[order, Click::Inspect(Part::Vpn)]));
+        assert!(!parse(&[order, Click::Inspect(Part::Etcd)]));
+        assert!(!parse(&[Click::Inspect(Part::Vpn)]));
+    }
+}

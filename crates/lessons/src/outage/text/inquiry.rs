@@ -1,0 +1,114 @@
+//! Messages for the `outage` figure.
+
+use crate::Verdict;
+use crate::outage::inquiry::{Click, Shop};
+use crate::outage::request_path::Part;
+use tsunagu_i18n::{Lang, Tone, texts};
+
+texts! {
+    /// A label without placeholders.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Title: "注文できるのは、どちらの店？", "Which shop can take your order?";
+        Takeaway:
+            "クォーラムが守るのは Kubernetes API で、アプリではない。",
+            "Quorum protects the Kubernetes API, not your app.";
+        ShopA: "店 A", "Shop A";
+        ShopB: "店 B", "Shop B";
+        Order: "注文する", "Order";
+        Answers: "応答あり", "answers";
+        Error: "エラー", "error";
+        Unknown: "不明", "unknown";
+        Ordered: "注文できた", "Order taken";
+        NoResponse: "応答がない", "No response";
+        Path: "店 A への注文が通る道", "The way of an order to shop A";
+        Works: "正常", "works";
+    }
+}
+
+texts! {
+    /// Something to discover, with its hint.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Discovery {
+        First:
+            "開いている店は 1 つだけだ。どちらかに賭けて、「注文する」を押そう。",
+            "Only one of them is open. Place your bet, and “Order”.";
+        Other: "もう片方の店でも、「注文する」を押してみよう。", "“Order” from the other shop too.";
+        Cause:
+            "店 A は、どこが壊れているのだろう。監視画面を手がかりに、部品を押して調べよう。",
+            "What broke shop A? Use its dashboard, and click the part that you suspect.";
+    }
+}
+
+texts! {
+    /// The first sentence of a verdict.
+    enum Summary {
+        Opening:
+            "同じ構成の 2 つのクラスターで、それぞれ何かが壊れた。",
+            "Something has broken in each of two identical clusters.";
+        ShopA:
+            "監視画面はすべて正常なのに、店 A は注文を受けられない。",
+            "Every light is green, yet shop A takes no orders.";
+        ShopB:
+            "etcd が止まっているのに、店 B には注文できた。",
+            "etcd is down, yet shop B takes your order.";
+        LoadBalancer: "ロードバランサーは正常だった。", "The load balancer works.";
+        Vpn: "VPN は繋がっていた。", "The VPN is up.";
+        Node: "ノードは動いていた。", "The node is running.";
+        Storage: "見つけた。ストレージが止まっていた。", "Found it: the storage is down.";
+    }
+}
+
+texts! {
+    /// The reason for a verdict.
+    enum Reason {
+        ShopB:
+            "注文は etcd を通らず、動いている Pod はそのまま動き続けるからだ。",
+            "An order does not pass through etcd, and running pods keep running.";
+        LoadBalancer:
+            "kubectl も同じ入口を通るので、止まればエラーになる。",
+            "kubectl comes in the same way, and would have failed too.";
+        NodeReports:
+            "ノードの報告が途絶えれば、Pod は Ready でなくなる。",
+            "If the node's reports had stopped, the pod would not be Ready.";
+        Storage:
+            "Pod は Ready のままディスクを待っていて、etcd にもデータの複製はない。",
+            "The pod stays Ready while it hangs on its disk, and etcd has no copy of the data.";
+    }
+}
+
+/// Returns the name of a shop.
+#[must_use]
+pub const fn name(shop: Shop) -> Label {
+    match shop {
+        Shop::A => Label::ShopA,
+        Shop::B => Label::ShopB,
+    }
+}
+
+/// Returns what the latest click, if any, has revealed.
+#[must_use]
+pub fn verdict(last: Option<Click>, lang: Lang) -> Verdict {
+    let (tone, summary, reason) = match last {
+        None => (Tone::Plain, Summary::Opening, None),
+        Some(Click::Order(Shop::A)) => (Tone::Danger, Summary::ShopA, None),
+        Some(Click::Order(Shop::B) | Click::Inspect(Part::Etcd)) => {
+            (Tone::Success, Summary::ShopB, Some(Reason::ShopB))
+        }
+        Some(Click::Inspect(Part::LoadBalancer)) => (
+            Tone::Plain,
+            Summary::LoadBalancer,
+            Some(Reason::LoadBalancer),
+        ),
+        Some(Click::Inspect(Part::Vpn)) => (Tone::Plain, Summary::Vpn, Some(Reason::NodeReports)),
+        Some(Click::Inspect(Part::Node)) => (Tone::Plain, Summary::Node, Some(Reason::NodeReports)),
+        Some(Click::Inspect(Part::Storage)) => {
+            (Tone::Success, Summary::Storage, Some(Reason::Storage))
+        }
+    };
+    Verdict {
+        tone,
+        summary: summary.text(lang).into(),
+        reason: reason.map_or("", |reason| reason.text(lang)).into(),
+    }
+}
