@@ -7,7 +7,7 @@ import {
   openFigure,
   problemsWhileFollowingHints,
 } from './figures.mjs';
-import { choose, demo, distribute, host, sample, test, volumesFigure } from './harness.mjs';
+import { demo, distribute, host, sample, test, volumesFigure } from './harness.mjs';
 import { runActions } from './actions.mjs';
 
 const midway = 'attach node-a, mount node-a, mount node-a, attach node-b';

@@ -185,7 +185,7 @@ impl Picture<'_> {
 
 /// Renders what monitoring shows of a cluster. Without the API, it cannot see the pod.
 fn dashboard(status: Status, lang: Lang) -> Html {
-    let (api, pod) = match (status.has_quorum, status.is_pod_ready) {
+    let (api, pod) = match (status.has_api, status.is_pod_ready) {
         (true, true) => (Label::Answers, "Ready"),
         (true, false) => (Label::Answers, "NotReady"),
         (false, _) => (Label::Error, Label::Unknown.text(lang)),
@@ -195,9 +195,9 @@ fn dashboard(status: Status, lang: Lang) -> Html {
             <dt data-term="member">{ "etcd" }</dt>
             <dd>{ path::result(status.has_quorum, format!("{} / 3", status.members_up)) }</dd>
             <dt>{ "kubectl" }</dt>
-            <dd>{ path::result(status.has_quorum, api.text(lang)) }</dd>
+            <dd>{ path::result(status.has_api, api.text(lang)) }</dd>
             <dt data-term="pod">{ "Pod" }</dt>
-            <dd>{ path::result(status.has_quorum && status.is_pod_ready, pod) }</dd>
+            <dd>{ path::result(status.has_api && status.is_pod_ready, pod) }</dd>
         </dl>
     }
 }

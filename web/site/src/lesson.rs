@@ -91,34 +91,31 @@ impl Lesson {
             Some(html! {
                 <details class="appendix">
                     <summary><h2>{ Html::from_html_unchecked(title.to_owned().into()) }</h2></summary>
-                    { self.expand(content, lang) }
+                    { self.expand(content, Some("reference"), lang) }
                 </details>
             })
         };
         [
-            self.expand(body, lang),
+            self.expand(body, None, lang),
             reference.split("<h2>").filter_map(appendix).collect(),
         ]
     }
 
-    /// Renders HTML, replacing each placeholder comment with its figure or table.
-    fn expand(&self, html: &str, lang: Lang) -> Html {
+    /// Renders HTML, replacing each placeholder comment with its figure or table. The text and the
+    /// tables get the styles of `class`, which must not reach into a figure.
+    fn expand(&self, html: &str, class: Option<&'static str>, lang: Lang) -> Html {
         let section = |piece: &str| {
             let (comment, prose) = piece.split_once(" -->").unwrap_or(("", piece));
-            let content = match comment.split_once(' ') {
-                Some(("figure", slug)) => {
-                    figure_named(slug).map(|figure| island(figure, Some(terminal::any), lang))
-                }
-                Some(("table", name)) => {
-                    let table = self.tables.iter().find(|table| table.name == name);
-                    table.map(|table| (table.view)(lang))
-                }
-                _ => None,
-            };
+            let figure = comment.strip_prefix("figure ").and_then(figure_named);
+            let name = comment.strip_prefix("table ");
+            let table = self.tables.iter().find(|table| Some(table.name) == name);
             html! {
                 <>
-                    { content }
-                    <div class="prose">{ Html::from_html_unchecked(prose.to_owned().into()) }</div>
+                    { figure.map(|figure| island(figure, Some(terminal::any), lang)) }
+                    <div {class}>
+                        { table.map(|table| (table.view)(lang)) }
+                        <div class="prose">{ Html::from_html_unchecked(prose.to_owned().into()) }</div>
+                    </div>
                 </>
             }
         };

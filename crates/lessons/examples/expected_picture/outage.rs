@@ -26,13 +26,11 @@ pub(crate) fn inquiry(body: &str) -> Result<Expected, LinkError> {
 }
 
 pub(crate) fn request_path(body: &str) -> Result<Expected, LinkError> {
-    let status = Status::new(request_path::failed_part(&request_path::parse_permalink(
-        body,
-    )?));
+    let status = Status::new(request_path::parse_permalink(body)?);
 
     let mut expected = Expected::default();
     expected.one(format!("[data-figure][data-outcome={}]", status.outcome()));
-    expected.count("[data-path=api] [data-works=true]", status.has_quorum);
+    expected.count("[data-path=api] [data-works=true]", status.has_api);
     expected.count("[data-path=request] [data-works=true]", status.is_served());
     for part in Part::ALL {
         expected.count(

@@ -131,8 +131,10 @@ pub enum Status {
 pub struct HostMount {
     /// The state of the simulator.
     pub world: World,
-    /// The last action, if it was a step, with the reason if it was rejected.
-    pub last_step: Option<(Step, Option<Rejection>)>,
+    /// The last action, if it was a step that changed the [`status`](HostMount::status).
+    pub performed: Option<Step>,
+    /// The reason that the last action was rejected, if it was.
+    pub rejection: Option<Rejection>,
     /// The volume as it was before the kubelet deleted its files, if it has.
     pub before_wipe: Option<Volume>,
 }
@@ -153,19 +155,6 @@ impl HostMount {
             _ if matches!(self.world.mount_view(pod), MountView::Volume(_)) => Status::Mounted,
             _ => Status::MountNotVisible,
         }
-    }
-
-    /// Returns the last action, if it was a step that succeeded.
-    #[must_use]
-    pub fn performed(&self) -> Option<Step> {
-        let (step, rejection) = self.last_step.as_ref()?;
-        rejection.is_none().then_some(*step)
-    }
-
-    /// Returns the reason that the last action was rejected, if it was.
-    #[must_use]
-    pub fn rejection(&self) -> Option<&Rejection> {
-        self.last_step.as_ref()?.1.as_ref()
     }
 
     /// Returns a session that has claimed its pod. Both have their finalizer, as in the guide.
@@ -202,7 +191,8 @@ impl HostMount {
         }
         HostMount {
             world,
-            last_step: None,
+            performed: None,
+            rejection: None,
             before_wipe: None,
         }
     }
@@ -242,16 +232,19 @@ impl Scenario for HostMount {
         }
         let mut state = HostMount::new(template);
         for &action in actions {
-            state.last_step = match action {
-                Action::Perform(step) => Some((step, state.perform(step).err())),
-                Action::Toggle(_) => None,
-            };
+            (state.performed, state.rejection) = (None, None);
+            if let Action::Perform(step) = action {
+                let before = state.status();
+                state.rejection = state.perform(step).err();
+                state.performed = (state.status() != before).then_some(step);
+            }
         }
         state
     }
 
     fn outcome_slug(&self) -> &'static str {
-        self.rejection()
+        self.rejection
+            .as_ref()
             .map_or(self.status().into(), |rejection| rejection.rule.as_str())
     }
 
@@ -286,6 +279,18 @@ mod tests {
         assert_eq!(
             result(&[Mount, Signal, DeletePod, Unmount]),
             (Status::FilesWiped, 0)
+        );
+    }
+
+    #[test]
+    fn a_repeated_deletion_performs_nothing() {
+        assert_eq!(
+            after(&[Mount, Signal, DeletePod]).performed,
+            Some(DeletePod)
+        );
+        assert_eq!(
+            after(&[Mount, Signal, DeletePod, DeletePod]).performed,
+            None
         );
     }
 

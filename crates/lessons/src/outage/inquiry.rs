@@ -124,8 +124,7 @@ mod tests {
         for part in [Part::Vpn, Part::Node] {
             assert!(!Status::new(Some(part)).is_pod_ready, "{part:?}");
         }
-        let world = crate::outage::request_path::world(Some(Part::LoadBalancer));
-        assert!(!world.report().expect("an outage").has_load_balancer());
+        assert!(!Status::new(Some(Part::LoadBalancer)).has_api);
     }
 
     #[test]

@@ -26,8 +26,6 @@ pub struct OutageReport {
     pub volumes: Vec<VolumeReport>,
     /// The events of both models, in chronological order.
     pub events: Vec<TimedEvent>,
-    /// The healthy state just before the outage.
-    pub before: Checkpoint,
     /// The state at the end of the outage.
     pub during_outage: Checkpoint,
     /// The state an hour after the outage ends, or a day after it starts if it is permanent.
@@ -251,7 +249,6 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
         workloads,
         volumes,
         events: typical.events,
-        before: typical.before,
         during_outage: typical.during_outage,
         end: typical.end,
     }

@@ -1,10 +1,9 @@
 //! The `request-path` figure, which shows the parts that a request to an app depends on. etcd is
 //! not one of them.
 
-use super::{Availability, Example, World};
+use super::{Availability, Example, OutageReport, World};
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
-use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::variants;
@@ -66,6 +65,8 @@ pub struct Status {
     pub failed: Option<Part>,
     /// Whether etcd has quorum.
     pub has_quorum: bool,
+    /// Whether `kubectl` works, which also needs the load balancer.
+    pub has_api: bool,
     /// The number of etcd members that are up, of three.
     pub members_up: usize,
     /// Whether the API lists the app's pod as ready.
@@ -93,9 +94,11 @@ impl Status {
             None => (&world.healthy_checkpoint(), Availability::All),
         };
         let shop = now.cluster.workloads().nth(SHOP);
+        let has_quorum = now.quorum.leader().is_some();
         Status {
             failed,
-            has_quorum: now.quorum.leader().is_some(),
+            has_quorum,
+            has_api: has_quorum && world.report().is_none_or(OutageReport::has_load_balancer),
             members_up: now.quorum.voters_up().len(),
             is_pod_ready: shop.is_some_and(|(id, _)| now.has_ready_pod(id)),
             availability,
@@ -119,25 +122,17 @@ impl Status {
     }
 }
 
-/// Returns the part that is down. At most one is, and clicking it again restores it.
+/// Returns a link to the state in which this part, if any, is down.
 #[must_use]
-pub fn failed_part(clicks: &[Part]) -> Option<Part> {
-    clicks
-        .iter()
-        .fold(None, |failed, &part| (failed != Some(part)).then_some(part))
-}
-
-/// Returns a link to the state after `clicks`.
-#[must_use]
-pub fn permalink(clicks: &[Part]) -> String {
-    permalink::create(SLUG, &clicks)
+pub fn permalink(failed: Option<Part>) -> String {
+    permalink::create(SLUG, &failed)
 }
 
 /// Decodes the body of a link.
 ///
 /// # Errors
 /// [`LinkError::InvalidState`] if the body is malformed.
-pub fn parse_permalink(body: &str) -> Result<Vec<Part>, LinkError> {
+pub fn parse_permalink(body: &str) -> Result<Option<Part>, LinkError> {
     permalink::read(body)
 }
 
@@ -174,16 +169,8 @@ mod tests {
     }
 
     #[test]
-    fn a_second_click_restores_the_part() {
-        assert_eq!(failed_part(&[Part::Vpn, Part::Vpn]), None);
-    }
-
-    #[test]
     fn permalink_round_trips() {
-        let link = permalink(&Part::ALL);
-        assert_eq!(
-            parse_permalink(permalink::body(&link)),
-            Ok(Part::ALL.into())
-        );
+        let link = permalink(Some(Part::Vpn));
+        assert_eq!(parse_permalink(permalink::body(&link)), Ok(Some(Part::Vpn)));
     }
 }

@@ -76,8 +76,6 @@ pub(super) struct SimulationResult {
     /// Availability, indexed by load balancer and then by workload.
     pub(super) served: Vec<Vec<TimeSeries<Availability>>>,
     pub(super) events: Vec<TimedEvent>,
-    /// The state before the outage.
-    pub(super) before: Checkpoint,
     /// The state at the end of the outage.
     pub(super) during_outage: Checkpoint,
     /// The state at the end of the simulation.
@@ -185,7 +183,6 @@ impl<'l> Simulation<'l> {
                     layout.machines_with_role(MachineRole::LoadBalancer).count()
                 ],
                 events: Vec::new(),
-                before: checkpoint.clone(),
                 during_outage: checkpoint.clone(),
                 end: checkpoint,
             },

@@ -13,7 +13,7 @@ texts! {
     /// A label without placeholders.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "新しい Pod はどのノードへ？", "Which node gets the new pod?";
+        Title: "どのノードに置く？", "Which node gets the new pod?";
         Setup: "設定", "Configuration";
         Default: "デフォルト", "Default";
         Schedule: "新 Pod をここへ", "New pod here";

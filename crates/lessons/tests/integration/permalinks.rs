@@ -210,7 +210,7 @@ fn figure_encodings_are_stable() {
         GuideRun::permalink(&[Omission::Unmount]),
         quorum::Plan::from_preset(quorum::Preset::TwoSites)
             .permalink(&[tsunagu_model::quorum::Command::Fail(vpn)]),
-        outage::request_path::permalink(&[outage::request_path::Part::Vpn]),
+        outage::request_path::permalink(Some(outage::request_path::Part::Vpn)),
         rollout::FigureState {
             scenario: rollout::Scenario::new(rollout::Setup::NoSurge, rollout::Target::OtherNode),
             frame: 3,

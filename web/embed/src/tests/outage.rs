@@ -32,12 +32,12 @@ async fn neither_the_bet_nor_the_search_is_given_away() {
 #[wasm_bindgen_test]
 async fn requests_depend_on_every_component_except_etcd() {
     let figure = MountedFigure::new("request-path").await;
-    for (part, outcome, failed_path) in [
-        ("etcd", "no-quorum", "api"),
-        ("load-balancer", "load-balancer-down", "request"),
-        ("vpn", "no-route", "request"),
-        ("node", "no-working-endpoints", "request"),
-        ("storage", "storage-down", "request"),
+    for (part, outcome, failed_paths) in [
+        ("etcd", "no-quorum", &["api"][..]),
+        ("load-balancer", "load-balancer-down", &["request", "api"]),
+        ("vpn", "no-route", &["request"]),
+        ("node", "no-working-endpoints", &["request"]),
+        ("storage", "storage-down", &["request"]),
     ] {
         figure.click(&format!("[data-part={part}]")).await;
         assert_eq!(figure.outcome(), outcome);
@@ -47,7 +47,7 @@ async fn requests_depend_on_every_component_except_etcd() {
         );
         assert_eq!(
             figure.attributes(".path:has([data-works=false])", "data-path"),
-            [failed_path]
+            failed_paths
         );
     }
     assert!(figure.has_takeaway());

@@ -77,7 +77,7 @@ impl Drawn for HostMount {
         const TRIP: u32 = 900;
         let route = [".file-disk", ".host .mount", ".sandbox .mount"].map(String::from);
         let travel = |token, route, direction| Cue::travel(0, TRIP, token, route, direction);
-        match (self.performed(), self.status()) {
+        match (self.performed, self.status()) {
             (Some(Step::Mount), Status::Mounted) => vec![
                 travel(Token::Data, &route, Direction::Forward),
                 Cue::appear(TRIP, ".sandbox .mount"),

@@ -10,32 +10,13 @@ use tsunagu_lessons::permalink::LinkError;
 use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = figure!(
-    request_path::SLUG,
-    Label::Title,
-    RequestPath::new(Vec::new())
-);
+pub const FIGURE: Figure = figure!(request_path::SLUG, Label::Title, Status::new(None));
 
 /// The name and the parts of each path.
 const PATHS: [(&str, &[Part]); 2] = [("request", &Part::PATH), ("api", &[Part::Etcd])];
 
-/// The reader's clicks, and their result.
-#[derive(Clone)]
-struct RequestPath {
-    clicks: Vec<Part>,
-    status: Status,
-}
-
-impl RequestPath {
-    fn new(clicks: Vec<Part>) -> RequestPath {
-        RequestPath {
-            status: Status::new(request_path::failed_part(&clicks)),
-            clicks,
-        }
-    }
-}
-
-impl State for RequestPath {
+impl State for Status {
+    /// Takes a part down instead of any other or, if it is down, restores it.
     type Click = Part;
     type Discovery = Discovery;
 
@@ -44,20 +25,19 @@ impl State for RequestPath {
     }
 
     fn permalink(&self) -> String {
-        request_path::permalink(&self.clicks)
+        request_path::permalink(self.failed)
     }
 
-    fn restore(&self, body: &str) -> Result<RequestPath, LinkError> {
-        request_path::parse_permalink(body).map(RequestPath::new)
+    fn restore(&self, body: &str) -> Result<Status, LinkError> {
+        request_path::parse_permalink(body).map(Status::new)
     }
 
     fn apply(&mut self, click: Part) {
-        self.clicks.push(click);
-        self.status = Status::new(request_path::failed_part(&self.clicks));
+        *self = Status::new((self.failed != Some(click)).then_some(click));
     }
 
     fn outcome(&self) -> &'static str {
-        self.status.outcome()
+        Status::outcome(*self)
     }
 
     fn discoveries(&self) -> Vec<Discovery> {
@@ -65,7 +45,7 @@ impl State for RequestPath {
     }
 
     fn shows(&self, discovery: Discovery) -> bool {
-        self.status.failed == Some(discovery.part())
+        self.failed == Some(discovery.part())
     }
 
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Part>> {
@@ -73,15 +53,16 @@ impl State for RequestPath {
     }
 
     fn motion(&self, _: Option<&Clock>) -> Vec<Cue> {
-        let requests = |(name, parts): (&str, &[Part])| {
-            let is_broken = self.status.failed.is_some_and(|part| parts.contains(&part));
-            path::requests(name, is_broken)
-        };
-        PATHS.into_iter().flat_map(requests).collect()
+        let mut cues = path::requests(PATHS[0].0, !self.is_served());
+        // Without the load balancer, no request sets out for the API.
+        if self.has_api || !self.has_quorum {
+            cues.extend(path::requests(PATHS[1].0, !self.has_quorum));
+        }
+        cues
     }
 
     fn view(&self, context: &Context<Part>) -> View {
-        let (status, lang) = (self.status, context.lang);
+        let (status, lang) = (*self, context.lang);
         let stop = |&part: &Part| Stop {
             part,
             is_down: status.failed == Some(part),
@@ -99,7 +80,7 @@ impl State for RequestPath {
             body: html! {
                 <div class="paths">
                     { path(PATHS[0], Label::Request, status.is_served()) }
-                    { path(PATHS[1], Label::Api, status.has_quorum) }
+                    { path(PATHS[1], Label::Api, status.has_api) }
                 </div>
             },
             verdict: failure_view(messages::verdict(status, lang)),
@@ -116,8 +97,6 @@ mod tests {
 
     #[test]
     fn the_hints_work_in_every_state() {
-        explore(RequestPath::new(Vec::new()), &Part::ALL, |it| {
-            request_path::failed_part(&it.clicks).map(Part::as_str)
-        });
+        explore(Status::new(None), &Part::ALL, State::permalink);
     }
 }

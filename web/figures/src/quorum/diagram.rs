@@ -134,6 +134,11 @@ impl Group {
         let site_domains: Domains = site.into_iter().collect();
         *unassigned = unassigned.difference(site_domains);
 
+        let target = |domain| ClickTarget {
+            domain,
+            dependencies: Dependencies::all(site_domains.with(domain).iter()),
+        };
+
         // A host that only one member uses is drawn with that member.
         let mut slots = Vec::new();
         for id in members.iter() {
@@ -142,15 +147,9 @@ impl Group {
                 .iter()
                 .find(|&host| dependents(placement, host) == Members::singleton(id));
             *unassigned = unassigned.difference(host.into_iter().collect());
-            let machine = host
-                .zip(placement.member(id))
-                .map(|(domain, member)| ClickTarget {
-                    domain,
-                    dependencies: member.dependencies.clone(),
-                });
             slots.push(MemberSlot {
                 member: id,
-                machine,
+                machine: host.map(target),
             });
         }
 
@@ -166,10 +165,6 @@ impl Group {
             .collect();
         *unassigned = unassigned.difference(shared);
 
-        let target = |domain| ClickTarget {
-            domain,
-            dependencies: Dependencies::all(site_domains.with(domain).iter()),
-        };
         Group {
             site: site.map(target),
             slots,

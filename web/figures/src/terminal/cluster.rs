@@ -117,7 +117,7 @@ pub fn outage(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
     if slug != request_path::SLUG {
         return Ok(None);
     }
-    let failed = request_path::failed_part(&request_path::parse_permalink(body)?);
+    let failed = request_path::parse_permalink(body)?;
     Ok(Some(during_outage(&request_path::world(failed))))
 }
 

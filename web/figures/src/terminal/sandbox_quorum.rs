@@ -37,7 +37,7 @@ pub fn sandbox_quorum(slug: &str, body: &str) -> Result<Option<Terminal>, LinkEr
         HostMount::SLUG => {
             let state = host_mount()?;
             Terminal {
-                behind: Vec::from_iter(state.performed().and_then(daemon_command)),
+                behind: Vec::from_iter(state.performed.and_then(daemon_command)),
                 ..sandbox(&state.world, &[template, pool, claim], Some("warm-1"))
             }
         }

@@ -102,8 +102,8 @@ pub(super) fn lesson(index: usize, challenges: &[Listing], lang: Lang) -> Html {
             } else {
                 { diagnosis_card(TO_ROOT, lang) }
             }
+            <div>{ reference }</div>
             <div class="reference">
-                { reference }
                 <p>
                     <a href={format!("{TO_ROOT}{}#{}", paths::rules(lang), lesson.slug)}>
                         { SiteText::Rules.text(lang) }

@@ -43,8 +43,8 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum HintText {
         DeletePod:
-            "セッションは終わった。いつもどおり「Pod を削除」して片付けよう。",
-            "The session is over. Clean up as usual, with “Delete the pod”.";
+            "用が済んだら、いつもどおり「Pod を削除」して片付けよう。",
+            "When the work is done, clean up as usual: “Delete the pod”.";
         ResetToSave:
             "「リセット」して、今度はファイルを守ってみよう。",
             "“Reset”, and save the files this time.";
@@ -167,7 +167,11 @@ pub fn files(count: u32, lang: Lang) -> String {
 pub fn verdict(state: &HostMount, lang: Lang) -> Verdict {
     let (world, status) = (&state.world, state.status());
     // Once the files are gone, no refusal matters as much.
-    if let Some(rejection) = state.rejection().filter(|_| status != Status::FilesWiped) {
+    if let Some(rejection) = state
+        .rejection
+        .as_ref()
+        .filter(|_| status != Status::FilesWiped)
+    {
         return rejected(world, rejection, lang);
     }
     let why_not_visible = match world.mount_view(world.pod(POD)) {

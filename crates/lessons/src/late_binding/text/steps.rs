@@ -14,8 +14,8 @@ texts! {
     pub enum Label {
         Title: "省いてよい手順はある？", "Can you skip a step?";
         Takeaway:
-            "どの手順も、Pod が止まる前に安全に外すためにある。",
-            "Every step is there to unmount safely before the pod stops.";
+            "ファイナライザーで時間を稼ぎ、書き込みを止めてからアンマウントする。",
+            "A finalizer buys the time to stop the writer, and then unmount.";
         Steps: "手順（1 つだけ省ける）", "Steps (you can skip one)";
     }
 }
@@ -48,6 +48,7 @@ texts! {
         Unmounted: "umount -l で {volume} を外す。", "umount -l lazily unmounts {volume}.";
         UnmountedTooLate: "手遅れ。{volume} はもう空だ。", "Too late: {volume} is already empty.";
         StillInUse: "外れても、書き込みは続く。", "Unmounted, but the agent keeps writing.";
+        Terminating: "{pod} の終了が始まる。", "{pod} starts to terminate.";
         PodDeleted: "{pod} が emptyDir ごと消える。", "{pod} is deleted with its emptyDir.";
         Wiped: "kubelet が {volume} の中身を消す。", "The kubelet wipes {volume}.";
         Resumed: "{next} にファイルが {files} 個届く。", "{next} gets {files} files.";
@@ -126,6 +127,9 @@ pub fn narration(run: &GuideRun, frame: &Frame, lang: Lang) -> String {
         Event::WroteToVolume { .. } => Some(Narration::Wrote),
         Event::ClaimTerminating { .. } => Some(Narration::ClaimHeld),
         Event::ClaimDeleted { .. } if frame.stage == Stage::Pause => Some(Narration::ClaimDeleted),
+        Event::PodTerminating { .. } if frame.stage == Stage::Release => {
+            Some(Narration::Terminating)
+        }
         Event::AgentExited { .. } => Some(Narration::AgentExited),
         Event::Unmounted { .. } if frame.world.volume(VOLUME).files() == 0 => {
             Some(Narration::UnmountedTooLate)

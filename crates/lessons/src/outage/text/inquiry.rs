@@ -92,6 +92,7 @@ pub fn verdict(last: Option<Click>, lang: Lang) -> Verdict {
     let (tone, summary, reason) = match last {
         None => (Tone::Plain, Summary::Opening, None),
         Some(Click::Order(Shop::A)) => (Tone::Danger, Summary::ShopA, None),
+        // etcd is not on the path, so no click inspects it.
         Some(Click::Order(Shop::B) | Click::Inspect(Part::Etcd)) => {
             (Tone::Success, Summary::ShopB, Some(Reason::ShopB))
         }

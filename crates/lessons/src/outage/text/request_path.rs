@@ -10,10 +10,10 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Title: "止めてみると、どうなる？", "What does each part take down?";
-        Request: "店への注文", "An order";
+        Request: "店への注文", "Ordering";
         Api: "Kubernetes API", "The Kubernetes API";
-        Succeeds: "動いている", "up";
-        Fails: "止まっている", "down";
+        Succeeds: "使える", "works";
+        Fails: "使えない", "fails";
         Down: "停止中", "down";
         Takeaway:
             "etcd が正常でも、通り道のどこか 1 つが止まれば注文は届かない。",
@@ -73,8 +73,8 @@ texts! {
             "Kubernetes API は使えないが、注文は通り続ける。",
             "The Kubernetes API is down, but the shop keeps answering.";
         LoadBalancerDown:
-            "Pod も API も動いているが、ユーザーにも kubectl にも接続先がない。",
-            "The pod and the API are running, but users and kubectl have nothing to connect to.";
+            "Pod も etcd も動いているが、ユーザーにも kubectl にも接続先がない。",
+            "The pod and etcd are running, but users and kubectl have nothing to connect to.";
         NoRoute:
             "Pod は拠点 B で動いているが、拠点 A からは届かない。",
             "The pod is running in site B, which the load balancer cannot reach.";

@@ -12,7 +12,7 @@ texts! {
         Title: "3 台あれば、1 つ壊れても平気？", "Three members: can any one thing fail?";
         Takeaway:
             "3 台あっても、2 台が同じものに頼っていれば、それ 1 つで止まる。",
-            "If two members depend on one thing, that one thing stops all three.";
+            "If two of three members depend on one thing, that thing can stop the cluster.";
     }
 }
 
