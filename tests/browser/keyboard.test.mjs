@@ -171,8 +171,8 @@ test(
   { url: '/page/ja/outage/', reducedMotion: 'reduce' },
   async ({ page }) => {
     const figure = figureNamed(page, 'outage');
-    await figure.locator('[data-shop="A"] [data-action="order"]').focus();
-    await press(page, 'Enter');
+    for (const order of await figure.locator('[data-action="order"]').all())
+      await order.press('Enter');
     const storage = figure.locator('[data-part="storage"]');
     await tabTo(storage);
     await press(page, 'Space');

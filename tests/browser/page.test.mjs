@@ -290,3 +290,16 @@ test('the places where a label may wrap do not split its name', japanesePage, as
   const names = nodes.filter(node => node.role?.value === 'button').map(node => node.name.value);
   assert.ok(names.includes('応答を待たずに外す'), names.join());
 });
+
+test(
+  'a link to a folded figure unfolds it, also after a reload',
+  { url: '/page/en/quorum/', reducedMotion: 'reduce' },
+  async ({ page }) => {
+    const figure = page.locator('[data-figure="quorum"]');
+    assert.equal(await figure.isVisible(), false);
+    await page.getByText('Placements compared').click();
+    await figure.locator('[data-domain="site-a"]').click();
+    await page.reload();
+    await figure.and(page.locator('[data-writes="none"]')).waitFor();
+  },
+);

@@ -356,6 +356,7 @@ for (const [slug, clicks, pod, directory] of [
   ['volumes', 8, 'web-3', 'data'],
   ['rollout', 1, 'deploy/web', 'data'],
   ['unreachable', 1, 'web-0', 'data'],
+  ['pv-class', 2, 'web', 'data'],
   ['reclaim', 1, 'web', 'uploads'],
 ]) {
   test(

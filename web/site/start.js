@@ -11,7 +11,6 @@ function linkedFigure() {
 
 function showLinkedFigure() {
   const figure = linkedFigure();
-  figure?.closest('.appendix')?.setAttribute('open', '');
   figure?.focus({ preventScroll: true });
   figure?.scrollIntoView();
 }
@@ -20,13 +19,14 @@ function showLinkedFigure() {
 function awaitIsland(figure) {
   const stopRecording = recordInput(figure);
   const hadOpenPanel = figure.matches(':has(.terminal[open])');
-  const discardIfLinked = () => {
+  const prepareIfLinked = () => {
     if (!location.hash.includes(`.${figure.id}.`)) return;
+    figure.closest('.appendix')?.setAttribute('open', '');
     stopRecording().length = 0;
     showPlaceholder(figure);
   };
-  discardIfLinked();
-  addEventListener('hashchange', discardIfLinked);
+  prepareIfLinked();
+  addEventListener('hashchange', prepareIfLinked);
   figure.addEventListener('rendered', ({ detail: island }) => {
     whenReleased(figure, () => {
       island.querySelector('.terminal')?.toggleAttribute('open', hadOpenPanel);

@@ -15,15 +15,18 @@ use tsunagu_model::volume::AccessMode;
 /// A figure of the lesson. Each has its own PVs and its own fields to edit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
 pub enum Scene {
-    /// The size of the request, with two PVs.
-    Size,
     /// `storageClassName`, with two PVs and a provisioner.
     Class,
+    /// The size of the request, with two PVs.
+    Size,
     /// The binding mode and the pod's node, with a PV that only one node can use.
     Node,
     /// Every PV and every field.
     Full,
 }
+
+/// The index of the PV that holds the restored orders in [`Scene::Class`]. It has no class.
+pub const RESTORED_VOLUME: usize = 1;
 
 impl Scene {
     /// All scenes, in reading order.
@@ -51,7 +54,7 @@ impl Scene {
     pub const fn volumes(self) -> &'static [usize] {
         match self {
             Scene::Size | Scene::Node => &[0, 3],
-            Scene::Class => &[1, 3],
+            Scene::Class => &[RESTORED_VOLUME, 3],
             Scene::Full => &[0, 1, 2, 3, 4],
         }
     }

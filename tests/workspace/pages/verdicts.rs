@@ -103,6 +103,10 @@ const CLAIMS: &[(&str, &[&str])] = &[
         &["web Pending", "FailedScheduling"],
     ),
     ("PV is provisioned.", &["data Bound standard"]),
+    (
+        "on a new, empty PV",
+        &["data Bound standard", "pv-2 Available", "web Running"],
+    ),
     ("stays Pending", &["Pending"]),
     // reclaim
     ("web stays Pending", &["web Pending"]),

@@ -22,7 +22,7 @@ use yew::prelude::*;
 /// The interactive figure.
 pub const FIGURE: Figure = figure!(SLUG, Label::Title, Inquiry::default());
 
-/// The `data-path` of the way to shop A.
+/// The `data-path` of the way to the first shop.
 const PATH: &str = "request";
 
 /// Returns the state of a shop's cluster. No click changes it, so it is simulated once.
@@ -59,7 +59,7 @@ impl State for Inquiry {
         match self.last() {
             None => "ok",
             Some(Click::Order(shop)) => status(shop).outcome(),
-            Some(Click::Inspect(_)) => status(Shop::A).outcome(),
+            Some(Click::Inspect(_)) => status(Shop::First).outcome(),
         }
     }
 
@@ -70,20 +70,22 @@ impl State for Inquiry {
     fn shows(&self, discovery: Discovery) -> bool {
         match discovery {
             Discovery::First => self.last().is_some(),
-            Discovery::Other => untried_order(self).is_none(),
+            Discovery::Other => self.untried_order().is_none(),
             Discovery::Cause => self.is_solved(),
         }
     }
 
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
-        let click = untried_order(self).unwrap_or(Click::Inspect(Shop::A.broken_part()));
+        let click = self
+            .untried_order()
+            .unwrap_or(Click::Inspect(Shop::First.broken_part()));
         Some(Hint::click(click, discovery.text(lang)))
     }
 
     fn motion(&self, _: Option<&Clock>) -> Vec<Cue> {
         match self.last() {
             Some(Click::Order(shop)) => order_cues(shop),
-            Some(Click::Inspect(part)) if part == Shop::A.broken_part() => {
+            Some(Click::Inspect(part)) if part == Shop::First.broken_part() => {
                 path::requests(PATH, true)
             }
             _ => Vec::new(),
@@ -100,7 +102,7 @@ impl State for Inquiry {
             body: html! {
                 <>
                     <div class="shops">{ for Shop::ALL.map(|shop| picture.shop(shop)) }</div>
-                    if self.has_tried(Click::Order(Shop::A)) {
+                    if self.untried_order().is_none() {
                         { picture.path() }
                     }
                 </>
@@ -110,12 +112,6 @@ impl State for Inquiry {
             ..View::default()
         }
     }
-}
-
-/// Returns an order that the reader has yet to send.
-fn untried_order(inquiry: &Inquiry) -> Option<Click> {
-    let mut orders = Shop::ALL.into_iter().map(Click::Order);
-    orders.find(|&order| !inquiry.has_tried(order))
 }
 
 /// Returns the cues of an order, which travels to the shop's pod before its result appears.
@@ -164,7 +160,7 @@ impl Picture<'_> {
         }
     }
 
-    /// Renders the way to shop A, with the state of each part that the reader has inspected.
+    /// Renders the way to the first shop, with the state of each part that the reader has inspected.
     fn path(&self) -> Html {
         let lang = self.context.lang;
         let stop = |part: Part| {
@@ -172,7 +168,7 @@ impl Picture<'_> {
             let is_inspected = self.inquiry.has_tried(inspect);
             Stop {
                 part,
-                is_down: is_inspected && status(Shop::A).failed == Some(part),
+                is_down: is_inspected && status(Shop::First).failed == Some(part),
                 note: is_inspected.then(|| Label::Works.text(lang)),
                 suggested: !is_inspected && matches!(self.context.next, Some(Click::Inspect(_))),
                 onclick: self.context.on_click.reform(move |_| inspect),

@@ -4,17 +4,19 @@ mod manifests;
 mod volumes;
 
 use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_view};
+use crate::storage::Orders;
 use manifests::Manifests;
-use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
+use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::pv_binding::static_provisioning::{
-    Field, MatchResult, Outcome, Request, VolumeMatch,
+    Field, MatchResult, Outcome, Request, VOLUMES, VolumeMatch,
 };
 use tsunagu_lessons::pv_binding::text::{self as messages, Discovery, Label};
-use tsunagu_lessons::pv_binding::{Scene, UserAction};
+use tsunagu_lessons::pv_binding::{RESTORED_VOLUME, Scene, UserAction};
 use tsunagu_model::cluster::Rule;
 use tsunagu_model::volume::AccessMode;
+use tsunagu_ui::components::FileDisk;
 use volumes::VolumeList;
 use yew::prelude::*;
 
@@ -137,7 +139,7 @@ impl State for PvBinding {
                 Discovery::ExactSize => outcome == Outcome::Bound(0),
                 Discovery::TooSmall => outcome == Outcome::Bound(3),
                 Discovery::Provisioned => outcome == Outcome::Provisioned,
-                Discovery::NoClass => outcome == Outcome::Bound(1),
+                Discovery::NoClass => outcome == Outcome::Bound(RESTORED_VOLUME),
                 Discovery::WrongNode => pod == Err(Rule::VolumeNodeAffinityConflict),
                 Discovery::RightNode => pod.is_ok() && request.value_of(Field::Node) == "node-b",
                 Discovery::Outranked => {
@@ -194,6 +196,7 @@ impl State for PvBinding {
         // The result stays hidden until the first click, so that the reader can guess it first.
         let result = (!self.clicks.is_empty()).then_some(self.result);
         let verdict = messages::verdict(&self.request, &self.result, &self.clicks, lang);
+        let is_failure = self.outcome() != "ok" || verdict.tone == Tone::Danger;
         let takeaway = match self.request.scene {
             Scene::Size => Label::SizeTakeaway,
             Scene::Class => Label::ClassTakeaway,
@@ -213,16 +216,34 @@ impl State for PvBinding {
                         next={context.next.clone()}
                         {onclick}
                     />
+                    if self.request.scene == Scene::Class {
+                        { seen_by_pod(result.map(|result| result.outcome), lang) }
+                    }
                 </div>
             },
-            verdict: verdict_view(verdict, self.outcome() != "ok"),
-            evidence: (self.request.scene == Scene::Class && result.is_some()).then(|| {
-                let class = self.request.storage_class().unwrap_or("\"\"");
-                format!("$ kubectl get pvc data -o yaml\n  storageClassName: {class}")
-            }),
+            verdict: verdict_view(verdict, is_failure),
             takeaway: takeaway.text(lang),
             ..View::default()
         }
+    }
+}
+
+/// Renders the volume that the pod gets, if any, with what is on it.
+fn seen_by_pod(outcome: Option<Outcome>, lang: Lang) -> Html {
+    let volume = match outcome {
+        Some(Outcome::Bound(index)) => Some(VOLUMES[index].name),
+        Some(Outcome::Provisioned) => Some(Label::NewVolume.text(lang)),
+        _ => None,
+    };
+    let orders = match outcome {
+        Some(Outcome::Bound(RESTORED_VOLUME)) => Orders::saved(),
+        _ => Orders::default(),
+    };
+    html! {
+        <div class="seen">
+            <span data-term="pod">{ Label::PodSees.text(lang) }</span>
+            <FileDisk {lang} volume={volume.map(AttrValue::from)} absent={Label::NotBound.text(lang)} file={orders.file(lang)} />
+        </div>
     }
 }
 

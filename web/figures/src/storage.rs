@@ -29,6 +29,13 @@ pub(crate) struct Orders {
 }
 
 impl Orders {
+    /// Returns the file that the pod `web` has written before a figure opens.
+    pub(crate) fn saved() -> Orders {
+        let mut orders = Orders::default();
+        (0..3).for_each(|_| orders.write(Writer(0), "web"));
+        orders
+    }
+
     /// Adds a line that is signed with `name`.
     pub(crate) fn write(&mut self, writer: Writer, name: &str) {
         self.writes.push(((writer, name.into()), None));

@@ -85,8 +85,8 @@ texts! {
             "etcd が正常な店と、止まっている店がある。注文できるのはどちらか。",
             "One shop's etcd is healthy, and the other's is down. Which one takes your order?";
         PvBindingQuestion:
-            "10G の PV は、10Gi の要求に足りるか。候補が複数あれば、どれが選ばれるか。",
-            "Is a 10G volume enough for a 10Gi request? And if several fit, which one wins?";
+            "復元したデータの PV があるのに、Pod に見えるのは空のボリュームだ。なぜか。",
+            "A PV holds your restored data. Why does the pod get an empty volume?";
         ReclaimQuestion:
             "kubectl delete pvc を実行した。データは残っているか。同名で再作成すれば戻るか。",
             "You ran kubectl delete pvc. Is the data still there, and does recreating the PVC bring it back?";

@@ -11,7 +11,7 @@ pub(crate) fn inquiry(body: &str) -> Result<Expected, LinkError> {
     let mut expected = Expected::default();
     for shop in Shop::ALL {
         let status = Status::new(Some(shop.broken_part()));
-        let scope = format!("[data-shop={shop:?}]");
+        let scope = format!("[data-shop={}]", <&str>::from(shop));
         expected.count(
             format!("{scope} dd [data-works={}]", status.has_quorum),
             3_usize,

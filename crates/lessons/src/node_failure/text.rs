@@ -28,8 +28,8 @@ texts! {
             "止まったと確かめられない限り、Kubernetes は待ち続ける。",
             "Without proof that the pod has stopped, Kubernetes keeps waiting.";
         FailoverTakeaway:
-            "強制的な対処が効くのは、ノードの確認を省くからだ。",
-            "The forced fixes work by skipping the node's confirmation.";
+            "最も速いのはテイントだが、電源が切れていると確かめてから使う。",
+            "The taint is fastest, but only safe once you know that the node is off.";
         Guess: "予想", "Your guess";
         Correct: "（正解）", " (correct)";
         Incorrect: "（不正解）", " (incorrect)";
@@ -54,7 +54,7 @@ texts! {
         GracePeriod: "NotReady まで", "until NotReady";
         Toleration: "退避の猶予", "toleration";
         Unconfirmed: "確認待ち", "unconfirmed";
-        UnconfirmedForever: "確認を待ち続ける", "waits for node-a";
+        UnconfirmedForever: "停止の報告を待ち続ける", "waits for node-a";
         DetachWait: "デタッチ待ち", "detach timer";
         PodGc: "Pod の GC", "pod GC";
         ScheduledOnFailedNode: "node-a に配置", "on node-a";
@@ -171,7 +171,7 @@ texts! {
             "{pod} は{span}で自動的に復旧する。",
             "{pod} recovers on its own in {span}.";
         RecoversAfterFix:
-            "対処から {span}で、{pod} は {node} で動き出す。",
+            "{pod} は {node} で動き出す。かかる時間は、対処から {span}だ。",
             "{pod} runs on {node} {span} after you act.";
         MayRecover: "{pod} は、間に合えば復旧する。", "{pod} may recover.";
         ConcurrentWriters:
@@ -196,8 +196,8 @@ texts! {
             "古い Pod の停止を確認できないので、新しい Pod はボリュームを待ち続ける。",
             "The new pod waits for the volume, and only node-a can confirm that the old one stopped.";
         DetachTimerNeverStarts:
-            "デタッチの 6 分は古い Pod が消えてから数えるが、その確認が来ない。",
-            "The 6 min detach timer starts once the old pod is gone, which node-a never confirms.";
+            "5 分の猶予とデタッチの 6 分を足したくなるが、古い Pod が消えない限り、後者は始まらない。",
+            "5 min of toleration and 6 for the detach? The detach timer starts once the old pod is gone, and it never is.";
         Unmanaged:
             "Deployment にも StatefulSet にも属さない Pod は再作成されない。",
             "A pod without a Deployment or StatefulSet is not recreated.";

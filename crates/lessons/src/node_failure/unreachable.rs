@@ -203,7 +203,7 @@ texts! {
             "片方は無事に済み、もう片方はデータを失う。どちらかの Pod を強制的に移してみよう。",
             "One is safe, and the other loses its data. Force one to find out.";
         Other:
-            "もう片方を選んでいたらどうなったかも、「強制的に移す」で見られる。",
+            "もう片方でも、「強制的に移す」を押してみよう。",
             "“Force the move” shows what the other choice would have done.";
     }
 }

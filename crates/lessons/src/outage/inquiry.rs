@@ -13,23 +13,24 @@ pub const SLUG: &str = "outage";
 
 /// A copy of the `shop` app, in a cluster of its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
 pub enum Shop {
     /// Its etcd is healthy, and its storage is down.
-    A,
+    First,
     /// Its etcd has lost quorum.
-    B,
+    Second,
 }
 
 impl Shop {
     /// Both shops.
-    pub const ALL: [Shop; 2] = [Shop::A, Shop::B];
+    pub const ALL: [Shop; 2] = [Shop::First, Shop::Second];
 
     /// Returns the part of its cluster that is down.
     #[must_use]
     pub const fn broken_part(self) -> Part {
         match self {
-            Shop::A => Part::Storage,
-            Shop::B => Part::Etcd,
+            Shop::First => Part::Storage,
+            Shop::Second => Part::Etcd,
         }
     }
 }
@@ -39,7 +40,7 @@ impl Shop {
 pub enum Click {
     /// Sends an order to a shop.
     Order(Shop),
-    /// Checks a part on the path to shop A.
+    /// Checks a part on the path to the first shop.
     Inspect(Part),
 }
 
@@ -69,10 +70,17 @@ impl Inquiry {
         self.clicks.contains(&click)
     }
 
-    /// Returns whether the reader has found the part that broke shop A.
+    /// Returns an order that the reader has yet to send. The search begins once there is none.
+    #[must_use]
+    pub fn untried_order(&self) -> Option<Click> {
+        let mut orders = Shop::ALL.into_iter().map(Click::Order);
+        orders.find(|&order| !self.has_tried(order))
+    }
+
+    /// Returns whether the reader has found the part that broke the first shop.
     #[must_use]
     pub fn is_solved(&self) -> bool {
-        self.has_tried(Click::Inspect(Shop::A.broken_part()))
+        self.has_tried(Click::Inspect(Shop::First.broken_part()))
     }
 
     /// Returns a link to this state.
@@ -91,9 +99,7 @@ impl Inquiry {
         };
         let is_drawn = |click: &Click| match click {
             Click::Order(_) => true,
-            Click::Inspect(part) => {
-                Part::PATH.contains(part) && inquiry.has_tried(Click::Order(Shop::A))
-            }
+            Click::Inspect(part) => Part::PATH.contains(part) && inquiry.untried_order().is_none(),
         };
         let is_valid = inquiry.clicks.iter().all(is_drawn);
         is_valid.then_some(inquiry).ok_or(LinkError::InvalidState)
@@ -132,9 +138,9 @@ mod tests {
         let parse = |clicks: &[Click]| {
             Inquiry::parse_permalink(permalink::body(&permalink::create(SLUG, &clicks))).is_ok()
         };
-        let order = Click::Order(Shop::A);
-        assert!(parse(&[order, Click::Inspect(Part::Vpn)]));
-        assert!(!parse(&[order, Click::Inspect(Part::Etcd)]));
-        assert!(!parse(&[Click::Inspect(Part::Vpn)]));
+        let [first, second] = Shop::ALL.map(Click::Order);
+        assert!(parse(&[first, second, Click::Inspect(Part::Vpn)]));
+        assert!(!parse(&[first, second, Click::Inspect(Part::Etcd)]));
+        assert!(!parse(&[first, Click::Inspect(Part::Vpn)]));
     }
 }

@@ -4,7 +4,7 @@ use crate::Verdict;
 use crate::pv_binding::static_provisioning::{
     Field, MatchResult, Outcome, Preference, Request, VOLUMES, VolumeMatch,
 };
-use crate::pv_binding::{Scene, UserAction};
+use crate::pv_binding::{RESTORED_VOLUME, Scene, UserAction};
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
 use tsunagu_i18n::template::fill;
@@ -17,7 +17,7 @@ texts! {
     pub enum Label {
         Title: "バインド先はどの PV？", "Which PV does this PVC bind to?";
         SizeTitle: "その PV で足りる？", "Is the PV large enough?";
-        ClassTitle: "クラスを書かないと？", "What if you name no class?";
+        ClassTitle: "復元した注文は見える？", "Will the pod see the restored orders?";
         NodeTitle: "Pod はその PV を使える？", "Can the pod reach its PV?";
         Takeaway:
             "優先順位は volumeBindingMode で、新しく作れるかは StorageClass で決まる。",
@@ -31,6 +31,8 @@ texts! {
         NodeTakeaway:
             "Pod のノードを考えて選ぶのは、WaitForFirstConsumer だけだ。",
             "Only WaitForFirstConsumer takes the pod's node into account.";
+        PodSees: "Pod から見えるもの", "What the pod sees";
+        NotBound: "未バインド", "not bound";
         Recreated: "値を変えるたびに、PVC を作り直す。", "Each change starts over with a new PVC.";
         Volumes: "PV", "PVs";
         Omitted: "省略", "omitted";
@@ -51,15 +53,15 @@ texts! {
             "では「{control}」なら、どちらが選ばれるだろう。",
             "Now which PV will “{control}” get?";
         Provisioned:
-            "「{control}」すれば、クラスのない pv-2 になるだろうか。",
-            "Will “{control}” select pv-2, which has no class?";
+            "クラスのない pv-2 を使いたいので、クラスは「{control}」してみよう。",
+            "You want pv-2, which has no class, so leave the class “{control}”.";
         NoClass:
             "pv-2 を使うには、空文字列の {control} を選ぶ。",
             "To get pv-2, choose the empty string, {control}.";
         WrongNode: "Pod の行き先を「{control}」にしてみよう。", "Send the pod to “{control}”.";
         RightNode:
-            "「{control}」にすると、Pod に合わせて PV が選ばれる。",
-            "With “{control}”, the PV is chosen to suit the pod.";
+            "バインドを待つ場合と比べよう。「{control}」を選ぶと、どの PV になるだろう。",
+            "Compare binding later. Which PV is it with “{control}”?";
         Outranked:
             "容量がいちばん近いのは「{control}」だが、選ばれるだろうか。",
             "“{control}” is the closest in size. Is it the one?";
@@ -74,7 +76,7 @@ texts! {
     /// The short note shown next to a PV.
     enum Note {
         Chosen: "バインド先", "bound";
-        Outranked: "他の PV を優先", "matches, ranks lower";
+        Outranked: "合うが、選ばれない", "matches, ranks lower";
         TooSmall: "容量不足", "too small";
         WrongClass: "クラスが違う", "wrong class";
         WrongVolumeMode: "volumeMode が違う", "wrong volumeMode";
@@ -139,6 +141,12 @@ texts! {
         Provisioned:
             "{requested} の PV が新たにプロビジョニングされる。",
             "A new {requested} PV is provisioned.";
+        Restored:
+            "{volume} がバインドされ、注文が見えるようになった。",
+            "The PVC binds to {volume}, and the pod sees the orders.";
+        EmptyInstead:
+            "Pod は起動したが、見えるのは新しく作られた空の PV だ。",
+            "The pod starts, but on a new, empty PV.";
         Pending:
             "合う PV がないので、PVC は Pending のまま待つ。",
             "No PV matches, so the PVC stays Pending.";
@@ -156,7 +164,7 @@ texts! {
     /// The reason for each outcome.
     enum Reason {
         BoundWhole:
-            "バインドは 1 対 1 なので、余った容量もほかの PVC には回らない。",
+            "バインドは 1 対 1 なので、容量が余っても、ほかの PVC は使えない。",
             "Binding is one-to-one: the PVC gets the entire PV.";
         Fits:
             "サイズ、アクセスモード、クラスがすべて合う。",
@@ -184,7 +192,7 @@ texts! {
             "WaitForFirstConsumer では、サイズだけで順位が決まる。",
             "With WaitForFirstConsumer, the scheduler ranks PVs by size only.";
         DelayedBinding:
-            "スケジューラーがノードと一緒に PV を選び、サイズだけで順位を付ける。",
+            "Pod を置くノードで使える PV のうち、最も小さいものが選ばれる。",
             "The scheduler picks the PV along with the node, and ranks by size only.";
         BoundTooEarly:
             "Pod のノードが決まる前に、{volume_node} 専用の {volume} が選ばれたからだ。",
@@ -374,6 +382,7 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
             };
             let summary = match request.scene {
                 Scene::Node if request.waits_for_consumer() => Summary::PodStarts,
+                Scene::Class if index == RESTORED_VOLUME => Summary::Restored,
                 _ if is_exact => Summary::BoundExactly,
                 Scene::Size => Summary::Units,
                 _ => Summary::Bound,
@@ -390,9 +399,13 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
             } else {
                 Reason::HasProvisioner
             };
+            let (tone, summary) = match request.scene {
+                Scene::Class => (Tone::Danger, Summary::EmptyInstead),
+                _ => (Tone::Success, Summary::Provisioned),
+            };
             return VerdictTexts {
-                tone: Tone::Success,
-                summary: Summary::Provisioned,
+                tone,
+                summary,
                 explanation: Explanation::Text(reason),
             };
         }

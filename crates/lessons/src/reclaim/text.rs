@@ -16,11 +16,11 @@ texts! {
         Recreate: "再作成", "Recreate";
         SetRetain: "Retain にする", "Set Retain";
         SetDelete: "Delete にする", "Set Delete";
-        Reserve: "PVC 用に予約", "Reserve it";
+        Reserve: "UID を消す", "Remove the UID";
         Deleted: "削除済み", "deleted";
         Takeaway:
-            "Delete は PVC と一緒にデータを消す。救えるのは、PVC が残っている間だけだ。",
-            "Delete takes the data with the PVC. You can save it only while the PVC exists.";
+            "Delete は PVC と一緒にデータを消す。残したければ、その前に Retain にしておく。",
+            "Delete takes the data with the PVC. To keep it, have Retain set by then.";
         RebindTitle: "残した PV を取り戻す", "Getting the PV back";
         RebindTakeaway:
             "Retain が守るのはデータまでで、バインドし直すのは手作業になる。",
@@ -42,8 +42,8 @@ texts! {
             "「リセット」して、今度は注文を救ってみよう。",
             "“Reset”, and save the orders this time.";
         RepeatMistake:
-            "同じ間違いから始めるので、PVC の「削除」を押す。",
-            "Start with the same mistake: “Delete” the PVC.";
+            "PVC を「削除」するところから始めよう。",
+            "Start with the mistake: “Delete” the PVC.";
         Retain:
             "PVC が残っている今なら、「Retain にする」が間に合う。",
             "While the PVC exists, it is not too late to “Set Retain”.";
@@ -60,8 +60,8 @@ texts! {
             "Pod を「削除」するまで、この PVC は消えない。",
             "This PVC stays until you “Delete” its pod.";
         Reserve:
-            "「PVC 用に予約」すると、pv-1 は古い PVC の UID を忘れる。",
-            "“Reserve it” makes pv-1 forget the UID of the old PVC.";
+            "「UID を消す」と、pv-1 は名前だけで PVC を待つようになる。",
+            "After “Remove the UID”, pv-1 waits for a PVC by its name alone.";
         RecreateAgain: "あらためて、PVC を「再作成」してみよう。", "Now “Recreate” the PVC.";
     }
 }
@@ -142,8 +142,8 @@ texts! {
             "PVC の削除は取り消せないが、PV のポリシーは PVC が消えるまで変更できる。",
             "The PVC's deletion cannot be canceled, but the PV's policy can change until the PVC is gone.";
         TooLate:
-            "PVC のない PV は、ポリシーが Delete ならすぐ削除される。後から Retain にしても遅い。",
-            "A PV with Delete and no PVC is deleted at once. After that, it is too late for Retain.";
+            "PVC のない PV は、Delete ならその場で削除される。その後では手遅れだ。",
+            "With Delete, a PV without a PVC is deleted at once. After that, it is too late.";
     }
 }
 

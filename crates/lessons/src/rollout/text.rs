@@ -35,7 +35,7 @@ texts! {
         NoDowntime: "なし", "none";
         Deadlock: "デッドロック", "deadlock";
         Takeaway:
-            "ボリュームが 1 つなら、止めるか、同時に書かせるかの二択になる。",
+            "ボリュームが 1 つなら、アプリを止めるか、同時書き込みを許すかの二択になる。",
             "With one volume, an update means either downtime or two writers.";
     }
 }
@@ -48,8 +48,8 @@ texts! {
             "まずはいつもどおり、node-a の「新 Pod をここへ」を押す。",
             "Start with the usual case: “New pod here” on node-a.";
         Deadlock:
-            "同じ更新が node-b でも通るか、「新 Pod をここへ」で確かめよう。",
-            "Will the same update work on node-b? Click “New pod here”.";
+            "node-b に置いても更新できるだろうか。「新 Pod をここへ」で試そう。",
+            "Will the update work on node-b? Click “New pod here”.";
         Downtime:
             "「Recreate」なら、古い Pod が先に止まる。",
             "“Recreate” stops the old pod first.";
@@ -108,7 +108,7 @@ texts! {
             "共有ストレージと、同時に書かれても壊れないアプリが要る。",
             "The app must tolerate that, and the storage must be shared.";
         Recreate:
-            "古い Pod が消えてから新しい Pod を作るので、2 つは重ならない。",
+            "古い Pod が消えてから作るので、新旧が同時に動くことはない。",
             "The new pod is created only after the old one is gone, so they never overlap.";
         NoSurgeOtherNode:
             "maxUnavailable: 1 なので古い Pod が先に止まり、ボリュームが移る。",

@@ -11,7 +11,7 @@ async fn neither_the_bet_nor_the_search_is_given_away() {
         ["order", "order"]
     );
     assert_eq!(figure.count(".answer *, .path"), 0);
-    for shop in ["A", "B"] {
+    for shop in ["first", "second"] {
         figure.click(&format!("[data-shop={shop}] .button")).await;
     }
     assert_eq!(

@@ -96,12 +96,10 @@ async fn a_pv_of_10g_is_too_small_for_10gi() {
 }
 
 #[wasm_bindgen_test]
-async fn an_omitted_class_is_shown_filled_in() {
+async fn only_the_empty_class_name_gets_the_restored_orders() {
     let figure = MountedFigure::new("pv-class").await;
-    figure.choose("class", "absent").await;
-    assert!(
-        figure
-            .text(".evidence")
-            .ends_with("storageClassName: standard")
-    );
+    for (class, orders) in [("absent", 0), ("manual", 0), ("empty", 3)] {
+        figure.choose("class", class).await;
+        assert_eq!(figure.count(".seen li"), orders, "{class}");
+    }
 }

@@ -6,7 +6,7 @@ use crate::storage::{Orders, strike_out};
 use tsunagu_lessons::reclaim::text::Label;
 use tsunagu_lessons::reclaim::{self, CLAIM_NAME, DataLocation, ORIGINAL_VOLUME, UserAction};
 use tsunagu_model::cluster::{PodPhase, Volume, VolumeId, VolumePhase, World};
-use tsunagu_ui::components::{Button, FileDisk, Icon, Shape, Writer};
+use tsunagu_ui::components::{Button, FileDisk, Icon, Shape};
 use yew::prelude::*;
 
 /// The pod and its PVC, next to the original PV and the newest one.
@@ -103,7 +103,7 @@ impl Picture<'_> {
         let is_claimed = claim.is_some_and(|claim| claim.bound && claim.volume == Some(id));
         let is_lost = id == ORIGINAL_VOLUME && phase.is_none();
         let orders = if is_lost {
-            saved_orders()
+            Orders::saved()
         } else {
             orders(world, id)
         };
@@ -179,15 +179,8 @@ pub(crate) fn orders(world: &World, volume: VolumeId) -> Orders {
     if world.contents(volume).is_empty() {
         Orders::default()
     } else {
-        saved_orders()
+        Orders::saved()
     }
-}
-
-/// Returns the file that the pod has written before the figure opens.
-fn saved_orders() -> Orders {
-    let mut orders = Orders::default();
-    (0..3).for_each(|_| orders.write(Writer(0), "web"));
-    orders
 }
 
 /// Returns the cues for a click that has taken the data from one location to another. The deletion

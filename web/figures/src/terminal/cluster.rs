@@ -2,6 +2,7 @@
 
 use super::sandbox_quorum::etcd;
 use super::{Caveat, Dump, Terminal, get_nodes};
+use crate::storage::Orders;
 use std::fmt::Write;
 use tsunagu_lessons::node_failure::unreachable;
 use tsunagu_lessons::outage::request_path;
@@ -227,7 +228,11 @@ fn pv_binding(scene: pv_binding::Scene, clicks: &[pv_binding::UserAction]) -> Te
             history.extend(world.apply(&command).unwrap_or_default());
         }
     }
-    terminal(&world, &history, &[claim, class], &[Claims, Volumes, Pods])
+    let mut terminal = terminal(&world, &history, &[claim, class], &[Claims, Volumes, Pods]);
+    if scene == pv_binding::Scene::Class {
+        terminal.orders = Orders::saved();
+    }
+    terminal
 }
 
 /// Returns the terminal of a cluster at the end of its outage, if it has one. Without a leader,

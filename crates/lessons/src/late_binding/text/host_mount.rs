@@ -19,7 +19,7 @@ texts! {
             "Unmount before the pod stops, or the user's files go with it.";
         Title: "後からボリュームを足せる？", "Can the volume come later?";
         Takeaway:
-            "Pod は変えずに、ノード側でマウントする。それを届けるのが 2 つの設定だ。",
+            "ノード側のマウントをコンテナから見えるようにするには、2 つの設定が要る。",
             "The mount happens on the node, and two settings let it into the pod.";
         Mount: "NFS をマウント", "Mount NFS";
         Signal: ".ready を書く", "Write .ready";
@@ -108,8 +108,8 @@ texts! {
             "ノード側のマウントが、コンテナの中まで伝播したからだ。",
             "The mount on the node propagated into the container.";
         NoPropagation:
-            "HostToContainer がないと、.ready は届いてもマウントは届かない。",
-            "Without HostToContainer, .ready arrives, but the mount does not.";
+            "HostToContainer がないと、ファイルは届いてもマウントは届かない。",
+            "Without HostToContainer, a plain file gets through, but a mount does not.";
         NotShared:
             "force-shared がないと、gVisor はノードの emptyDir を使わない。",
             "Without force-shared, gVisor does not use the node's emptyDir.";

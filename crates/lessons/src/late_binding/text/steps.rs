@@ -50,8 +50,10 @@ texts! {
         StillInUse: "外れても、書き込みは続く。", "Unmounted, but the agent keeps writing.";
         Terminating: "{pod} の終了が始まる。", "{pod} starts to terminate.";
         PodDeleted: "{pod} が emptyDir ごと消える。", "{pod} is deleted with its emptyDir.";
-        Wiped: "kubelet が {volume} の中身を消す。", "The kubelet wipes {volume}.";
-        Resumed: "{next} にファイルが {files} 個届く。", "{next} gets {files} files.";
+        Wiped:
+            "Pod が止まり、kubelet がファイルを消す。",
+            "The pod stops. The kubelet wipes {volume}.";
+        Resumed: "{next} から見えるファイルは {files} 個。", "{next} gets {files} files.";
     }
 }
 
@@ -77,7 +79,7 @@ texts! {
             "Pod がすぐに削除され、アンマウントが間に合わなかった。",
             "The pod was deleted immediately, before the unmount.";
         StopAgent:
-            "umount -l は、使用中のプロセスの書き込みを止めないからだ。",
+            "umount -l では、ファイルを開いているプロセスが書き続けるからだ。",
             "umount -l does not stop a process that is using the volume.";
         Unmount:
             "kubelet が emptyDir と一緒に、マウントの中まで消したからだ。",

@@ -13,15 +13,15 @@ texts! {
         Takeaway:
             "クォーラムが守るのは Kubernetes API で、アプリではない。",
             "Quorum protects the Kubernetes API, not your app.";
-        ShopA: "店 A", "Shop A";
-        ShopB: "店 B", "Shop B";
+        FirstShop: "店 1", "Shop 1";
+        SecondShop: "店 2", "Shop 2";
         Order: "注文する", "Order";
         Answers: "応答あり", "answers";
         Error: "エラー", "error";
         Unknown: "不明", "unknown";
         Ordered: "注文できた", "Order taken";
         NoResponse: "応答がない", "No response";
-        Path: "店 A への注文が通る道", "The way of an order to shop A";
+        Path: "店 1 への注文が通る道", "The way of an order to shop 1";
         Works: "正常", "works";
     }
 }
@@ -35,8 +35,8 @@ texts! {
             "Only one of them is open. Place your bet, and “Order”.";
         Other: "もう片方の店でも、「注文する」を押してみよう。", "“Order” from the other shop too.";
         Cause:
-            "店 A は、どこが壊れているのだろう。監視画面を手がかりに、部品を押して調べよう。",
-            "What broke shop A? Use its dashboard, and click the part that you suspect.";
+            "店 1 は、どこが壊れているのだろう。監視画面を手がかりに、部品を押して調べよう。",
+            "What broke shop 1? Use its dashboard, and click the part that you suspect.";
     }
 }
 
@@ -46,12 +46,12 @@ texts! {
         Opening:
             "同じ構成の 2 つのクラスターで、それぞれ何かが壊れた。",
             "Something has broken in each of two identical clusters.";
-        ShopA:
-            "監視画面はすべて正常なのに、店 A は注文を受けられない。",
-            "Every light is green, yet shop A takes no orders.";
-        ShopB:
-            "etcd が止まっているのに、店 B には注文できた。",
-            "etcd is down, yet shop B takes your order.";
+        FirstShop:
+            "監視画面はすべて正常なのに、店 1 は注文を受けられない。",
+            "Every check passes, yet shop 1 takes no orders.";
+        SecondShop:
+            "etcd が止まっているのに、店 2 には注文できた。",
+            "etcd is down, yet shop 2 takes your order.";
         LoadBalancer: "ロードバランサーは正常だった。", "The load balancer works.";
         Vpn: "VPN は繋がっていた。", "The VPN is up.";
         Node: "ノードは動いていた。", "The node is running.";
@@ -62,7 +62,7 @@ texts! {
 texts! {
     /// The reason for a verdict.
     enum Reason {
-        ShopB:
+        SecondShop:
             "注文は etcd を通らず、動いている Pod はそのまま動き続けるからだ。",
             "An order does not pass through etcd, and running pods keep running.";
         LoadBalancer:
@@ -72,8 +72,8 @@ texts! {
             "ノードの報告が途絶えれば、Pod は Ready でなくなる。",
             "If the node's reports had stopped, the pod would not be Ready.";
         Storage:
-            "Pod は Ready のままディスクを待っていて、etcd にもデータの複製はない。",
-            "The pod stays Ready while it hangs on its disk, and etcd has no copy of the data.";
+            "Pod は Ready のままディスクを待っている。注文のデータは etcd には入っていない。",
+            "The pod stays Ready while it hangs on its disk. etcd has no copy of the data.";
     }
 }
 
@@ -81,8 +81,8 @@ texts! {
 #[must_use]
 pub const fn name(shop: Shop) -> Label {
     match shop {
-        Shop::A => Label::ShopA,
-        Shop::B => Label::ShopB,
+        Shop::First => Label::FirstShop,
+        Shop::Second => Label::SecondShop,
     }
 }
 
@@ -91,10 +91,10 @@ pub const fn name(shop: Shop) -> Label {
 pub fn verdict(last: Option<Click>, lang: Lang) -> Verdict {
     let (tone, summary, reason) = match last {
         None => (Tone::Plain, Summary::Opening, None),
-        Some(Click::Order(Shop::A)) => (Tone::Danger, Summary::ShopA, None),
+        Some(Click::Order(Shop::First)) => (Tone::Danger, Summary::FirstShop, None),
         // etcd is not on the path, so no click inspects it.
-        Some(Click::Order(Shop::B) | Click::Inspect(Part::Etcd)) => {
-            (Tone::Success, Summary::ShopB, Some(Reason::ShopB))
+        Some(Click::Order(Shop::Second) | Click::Inspect(Part::Etcd)) => {
+            (Tone::Success, Summary::SecondShop, Some(Reason::SecondShop))
         }
         Some(Click::Inspect(Part::LoadBalancer)) => (
             Tone::Plain,

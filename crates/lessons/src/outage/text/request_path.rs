@@ -73,13 +73,13 @@ texts! {
             "Kubernetes API は使えないが、注文は通り続ける。",
             "The Kubernetes API is down, but the shop keeps answering.";
         LoadBalancerDown:
-            "Pod も etcd も動いているが、ユーザーにも kubectl にも接続先がない。",
+            "Pod も etcd も動いているが、ユーザーからも kubectl からも接続できない。",
             "The pod and etcd are running, but users and kubectl have nothing to connect to.";
         NoRoute:
             "Pod は拠点 B で動いているが、拠点 A からは届かない。",
             "The pod is running in site B, which the load balancer cannot reach.";
         NoPod:
-            "ボリュームのある拠点 B にはほかのノードがないので、Pod は移れない。",
+            "ボリュームのある拠点 B にはほかのノードがなく、Pod を作り直せない。",
             "The pod cannot move: its volume is in site B, which has no other node.";
         StorageDown:
             "Pod は I/O を待ち続け、etcd にもボリュームの複製はない。",

@@ -24,14 +24,17 @@ texts! {
             "試しに、「host-1」の電源を抜いてみよう。",
             "Put it to the test, and pull the plug on “host-1”.";
         Stops:
-            "壊れるのが「switch-a」1 つでも、平気だろうか。",
-            "Is it the same if the one thing is “switch-a”?";
+            "では、ネットワークスイッチの「switch-a」が 1 つ壊れたら？",
+            "And if the one thing is the network switch, “switch-a”?";
     }
 }
 
 texts! {
-    /// The reason that writes stop.
+    /// The second sentence of the verdict on a failure.
     enum Reason {
+        OneAtATime:
+            "この図で壊せるのは、一度に 1 か所だけだ。",
+            "In this figure, one thing fails at a time.";
         Shared:
             "{members} は、どちらも {domains} に頼っていたからだ。",
             "{members} both depended on {domains}.";
@@ -42,16 +45,18 @@ texts! {
 #[must_use]
 pub fn verdict(world: &World, lang: Lang) -> Verdict {
     let verdict = super::verdict(world, lang);
-    if world.leader().is_some() {
-        return verdict;
-    }
+    let reason = match world.leader() {
+        _ if world.failed().is_empty() => return verdict,
+        Some(_) => Reason::OneAtATime,
+        None => Reason::Shared,
+    };
     let args = TemplateArgs {
         domains: world.failed(),
         members: world.placement().voters().difference(world.voters_up()),
         ..TemplateArgs::default()
     };
     Verdict {
-        reason: args.fill(Reason::Shared.text(lang), world, lang),
+        reason: args.fill(reason.text(lang), world, lang),
         ..verdict
     }
 }

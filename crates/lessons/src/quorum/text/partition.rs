@@ -134,7 +134,7 @@ texts! {
         Elected: "{leader} が当選", "{leader} is elected";
         SteppedDown: "{member} が降格", "{member} steps down";
         Seconds: "{typical} 秒", "{typical} s";
-        Range: "{earliest}〜{latest} 秒", "{earliest} to {latest} s";
+        Range: "（{earliest}〜{latest} 秒）", "({earliest} to {latest} s)";
         RoundTrip: "往復 {time} ms", "{time} ms RTT";
     }
 }

@@ -14,7 +14,7 @@ texts! {
     pub enum Label {
         Title: "どこに置けばよい？", "Where should they run?";
         Takeaway:
-            "どの拠点を失っても耐えるには、3 つの拠点に 1 票ずつ置く。",
+            "どの拠点の障害にも耐えるには、3 つの拠点に 1 票ずつ置く。",
             "To survive any site, put one vote in each of three.";
         Fourth: "4 台目", "Fourth";
         Absent: "なし", "none";

@@ -14,10 +14,10 @@ texts! {
             "「{control}」で要求を取り下げたら、ディスクは残るだろうか。",
             "Will the disk outlive its request? Try “{control}”.";
         Attached:
-            "{node} の「{control}」が、最初の一歩になる。",
+            "まずは、{node} の「{control}」から始めよう。",
             "“{control}” on {node} is the first step.";
         Mounted:
-            "あとは {node} の「{control}」で、Pod まで届く。",
+            "あとは {node} の「{control}」を押せば、Pod から使える。",
             "“{control}” on {node} takes it the rest of the way.";
         SecondPod:
             "同じ {node} でもう一度、「{control}」を押してみよう。",
@@ -35,11 +35,11 @@ texts! {
             "ノードが応答しないときの最後の手段が、「{control}」だ。",
             "If a node stops responding, the last resort is “{control}”.";
         TwoWriters:
-            "{node} の「{control}」を押して、ファイルを見ていよう。",
+            "{node} の「{control}」を押して、ファイルがどうなるか見てみよう。",
             "Click “{control}” on {node}, and watch the file.";
         FullZone:
-            "zone-a には空きがない。「{control}」で動くのはどちらだろう。",
-            "zone-a is full. In which cluster will “{control}” work?";
+            "zone-a には空きがない。「{control}」を押すと、どちらの Pod が動くだろう。",
+            "zone-a is full. After “{control}”, which pod will run?";
         WrongZone:
             "実体とは区画の違う {node} で、「{control}」を押してみよう。",
             "Try “{control}” on {node}, which is in the other zone.";
@@ -63,7 +63,7 @@ texts! {
             "{node} の「{control}」で、使う Pod を用意する。",
             "Give it a pod with “{control}” on {node}.";
         Unmount:
-            "移すときは来た道を戻るので、「{control}」が先になる。",
+            "移すときは逆の手順になるので、まず「{control}」を押す。",
             "A move retraces the stages, starting with “{control}”.";
         Detach:
             "次に「{control}」で、node-a から外す。",

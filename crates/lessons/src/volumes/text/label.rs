@@ -62,7 +62,7 @@ texts! {
     pub enum Title {
         Provision: "ディスクを要求する", "Asking for a disk";
         AttachMount: "web-1 を起動するには？", "What does web-1 need to start?";
-        Sharing: "2 つ目の Pod は使える？", "Can a second pod use it?";
+        Sharing: "2 つ目の Pod からも使える？", "Can a second pod use it?";
         Moving: "node-b へ移す", "Moving to node-b";
         Zones: "PV はどのゾーンに作られる？", "Which zone gets the volume?";
         Full: "CSI とボリューム", "CSI and volumes";
