@@ -11,8 +11,8 @@ use tsunagu_i18n::Lang;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{self, Failure, Fix, Outage, Workload};
 use tsunagu_model::cluster::{
-    Command, Event, EventKind, HostPort, Operation, PodAffinityTerm, PodId, PodSelector,
-    ResourceQuota, Rule, Scheduling, SpreadConstraint, World,
+    Command, HostPort, Operation, PodAffinityTerm, PodId, PodSelector, ResourceQuota, Rule,
+    Scheduling, SpreadConstraint, World,
 };
 use tsunagu_model::time::{Millis, TimingCase};
 
@@ -41,14 +41,10 @@ fn rules_expected_by_stories() -> BTreeSet<&'static str> {
 }
 
 /// Advances the clock by `duration`, calling `observe` every 100 ms.
-fn advance_and_observe(
-    world: &mut World,
-    duration: Millis,
-    observe: &mut impl FnMut(&World, &[Event]),
-) {
+fn advance_and_observe(world: &mut World, duration: Millis, observe: &mut impl FnMut(&World)) {
     for _ in 0..duration.0 / 100 {
-        let events = world.apply(&Command::Advance(Millis(100))).unwrap();
-        observe(world, &events);
+        world.apply(&Command::Advance(Millis(100))).unwrap();
+        observe(world);
     }
 }
 
@@ -117,7 +113,7 @@ fn constrained_worlds() -> Vec<World> {
 
 /// Simulates every combination of example workload, failure and fix, as well as failed CSI calls
 /// and scheduling constraints. Calls `observe` after each step.
-fn visit_scenarios(mut observe: impl FnMut(&World, &[Event])) {
+fn visit_scenarios(mut observe: impl FnMut(&World)) {
     for mut world in constrained_worlds() {
         advance_and_observe(&mut world, Millis::secs(20), &mut observe);
     }
@@ -128,8 +124,8 @@ fn visit_scenarios(mut observe: impl FnMut(&World, &[Event])) {
             for fix in Fix::ALL {
                 let mut world = examples::world(workload, TimingCase::Typical);
                 for command in Outage::new(workload, failure, fix).commands(&world) {
-                    let events = world.apply(&command).unwrap();
-                    observe(&world, &events);
+                    world.apply(&command).unwrap();
+                    observe(&world);
                 }
                 advance_and_observe(&mut world, Millis::minutes(8), &mut observe);
             }
@@ -144,15 +140,15 @@ fn visit_scenarios(mut observe: impl FnMut(&World, &[Event])) {
         Command::Advance(Millis::minutes(1)),
         Command::Repair(mount),
     ] {
-        let events = stalled.apply(&command).unwrap();
-        observe(&stalled, &events);
+        stalled.apply(&command).unwrap();
+        observe(&stalled);
     }
     for _ in 0..20 {
         advance_and_observe(&mut world, Millis::secs(1), &mut observe);
         if let Some(in_flight) = world.in_flight_calls().first() {
             let (volume, node) = (in_flight.call.volume, in_flight.call.node);
-            let events = world.apply(&Command::FailCall(volume, node)).unwrap();
-            observe(&world, &events);
+            world.apply(&Command::FailCall(volume, node)).unwrap();
+            observe(&world);
         }
     }
 }
@@ -165,7 +161,7 @@ fn every_rule_is_triggered() {
         covered.len(),
         Rule::ALL.len()
     );
-    visit_scenarios(|world, _| {
+    visit_scenarios(|world| {
         for (id, _) in world.workloads() {
             for blocker in world.workload_blockers(id) {
                 covered.insert(blocker.rule.as_str());
@@ -199,16 +195,9 @@ fn assert_well_formed(text: &str, lang: Lang) {
 }
 
 #[test]
-fn events_and_blockers_render_with_names() {
-    let mut kinds: BTreeSet<EventKind> = BTreeSet::new();
-    visit_scenarios(|world, events| {
+fn blockers_and_rules_render_with_names() {
+    visit_scenarios(|world| {
         for lang in Lang::ALL {
-            for event in events {
-                if let Some(text) = messages::event(world, event, lang) {
-                    kinds.insert(event.kind);
-                    assert_well_formed(&text, lang);
-                }
-            }
             for (id, _) in world.pods() {
                 for blocker in world.pod_blockers(id) {
                     assert_well_formed(&messages::blocker(world, &blocker, lang), lang);
@@ -216,7 +205,6 @@ fn events_and_blockers_render_with_names() {
             }
         }
     });
-    assert_eq!(kinds.len(), 7, "not every event message was rendered");
     for lang in Lang::ALL {
         for &rule in Rule::ALL {
             assert_well_formed(messages::rule(rule, lang), lang);

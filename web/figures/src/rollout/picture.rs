@@ -9,6 +9,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_lessons::rollout::text::Label;
 use tsunagu_lessons::rollout::{Frame, Health, PodStatus, PodView, Run, Target};
 use tsunagu_ui::components::{Button, FileDisk, Icon, Shape};
+use tsunagu_ui::with_word_breaks;
 use yew::prelude::*;
 
 /// Renders the current frame.
@@ -19,9 +20,10 @@ pub(super) fn view(state: &Rollout, context: &Context<Click>) -> Html {
         .clone()
         .unwrap_or_else(|| super::clock(&state.run, 0));
     let file = orders(&state.run, &clock, state.names.is_some()).file(lang);
+    let access_mode = state.choices.scenario.setup.access_mode();
     html! {
         <div class="stages">
-            <p class="access-mode">{ state.choices.scenario.setup.access_mode().as_str() }</p>
+            <p class="access-mode">{ with_word_breaks(access_mode.as_str()) }</p>
             <div class="volume">
                 <FileDisk {lang} volume={state.volume_label().to_owned()} {file} />
             </div>
