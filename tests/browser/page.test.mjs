@@ -2,7 +2,7 @@
 // They are served under a subpath, as a project is on GitHub Pages.
 import assert from 'node:assert/strict';
 import { assertFitsViewport } from './accessibility.mjs';
-import { lessons } from './figures.mjs';
+import { lessons, unfoldFigures } from './figures.mjs';
 import {
   distribute,
   ready,
@@ -76,6 +76,7 @@ test(
         const figures = lessons[path.slice(0, -1)];
         if (!figures) continue;
         assert.deepEqual(await attributes(page.locator('.figure'), 'id'), figures);
+        await unfoldFigures(page);
         for (const text of await page.locator('h1, .notice:visible, .feedback').allInnerTexts())
           assert.equal(japanese.test(text), lang === 'ja', `${lang}/${path}: ${text}`);
         assert.match(await page.locator('.notice:visible').innerText(), /JavaScript/);
@@ -250,7 +251,8 @@ test(
       await page.locator('.terminal > summary').first().click();
       await page.goto(`${site().url}/page/en/${slug}/`);
       await ready(page);
-      assert.deepEqual([await panels(), await takeLayoutShifts(page)], [[isOpen], []]);
+      assert.deepEqual(new Set(await panels()), new Set([isOpen]));
+      assert.deepEqual(await takeLayoutShifts(page), []);
     }
   },
 );

@@ -33,8 +33,8 @@ async function tap(page, figure, locator) {
   const after = await control.evaluate(measure);
   // The answers of a quiz give way to the result, and a “+” to the member that it moves.
   if (!after.exists && !['guess', 'move'].includes(action)) return `${name} disappears`;
-  const verdict = await figure.locator('.verdict').last().boundingBox();
-  const span = verdict.y + verdict.height - before.y;
+  const sentence = await figure.locator('.verdict strong').last().boundingBox();
+  const span = sentence.y + sentence.height - before.y;
   if (span > viewport.height) return `${name} and its verdict span ${Math.round(span)} px`;
   const moved = ['scrollY', ...(after.exists ? ['x', 'y'] : [])].find(
     key => Math.abs(after[key] - before[key]) > 1,

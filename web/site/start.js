@@ -36,6 +36,15 @@ function awaitIsland(figure) {
   });
 }
 
+/**
+ * Keeps the page from getting shorter when a figure is clicked. At the end of the page, the browser
+ * would scroll, and move the control away from under the pointer.
+ */
+function keepPageHeight({ target }) {
+  const root = document.documentElement;
+  root.style.minHeight = target.closest('.figure') ? `${root.offsetHeight}px` : '';
+}
+
 /** Shows the marks of the challenges that the playground has recorded as solved. */
 function showProgress() {
   try {
@@ -50,6 +59,7 @@ async function start(script, wasm) {
   showProgress();
   addEventListener('pageshow', showProgress);
   document.querySelectorAll('.figure').forEach(awaitIsland);
+  addEventListener('click', keepPageHeight, { capture: true });
   const playground = document.querySelector('[data-keeps-state]');
   for (const type of ['pointerdown', 'focus', 'click']) {
     playground?.addEventListener(type, () => {

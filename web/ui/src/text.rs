@@ -66,8 +66,22 @@ pub fn with_word_breaks(label: &str) -> Html {
 }
 
 /// A Japanese phrase ends with its particles and inflections, which are written in hiragana.
+/// Punctuation stays with the phrase before it.
 fn is_word_boundary(before: char, after: char) -> bool {
     let is_hiragana = |character| matches!(character, 'ぁ'..='ん');
     let is_camel_case = before.is_ascii_lowercase() && after.is_ascii_uppercase();
-    is_camel_case || (is_hiragana(before) && !is_hiragana(after))
+    let is_punctuation = matches!(after, '、' | '。' | '：' | '？' | '」' | '）');
+    is_camel_case || (is_hiragana(before) && !is_hiragana(after) && !is_punctuation)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_line_starts_with_punctuation() {
+        assert!(is_word_boundary('に', '耐'));
+        assert!(!is_word_boundary('ら', '、'));
+        assert!(!is_word_boundary('る', '？'));
+    }
 }

@@ -53,7 +53,7 @@ texts! {
             "では「{control}」なら、どちらが選ばれるだろう。",
             "Now which PV will “{control}” get?";
         Provisioned:
-            "クラスのない pv-2 を使いたいので、クラスは「{control}」してみよう。",
+            "クラスのない pv-2 を使いたいので、まずは「{control}」を選んでみよう。",
             "You want pv-2, which has no class, so leave the class “{control}”.";
         NoClass:
             "pv-2 を使うには、空文字列の {control} を選ぶ。",
@@ -76,7 +76,7 @@ texts! {
     /// The short note shown next to a PV.
     enum Note {
         Chosen: "バインド先", "bound";
-        Outranked: "合うが、選ばれない", "matches, ranks lower";
+        Outranked: "合うが、順位が下", "matches, ranks lower";
         TooSmall: "容量不足", "too small";
         WrongClass: "クラスが違う", "wrong class";
         WrongVolumeMode: "volumeMode が違う", "wrong volumeMode";
@@ -147,6 +147,9 @@ texts! {
         EmptyInstead:
             "Pod は起動したが、見えるのは新しく作られた空の PV だ。",
             "The pod starts, but on a new, empty PV.";
+        OtherInstead:
+            "別の {volume} にバインドされ、注文は見えない。",
+            "The PVC binds to {volume} instead, without the orders.";
         Pending:
             "合う PV がないので、PVC は Pending のまま待つ。",
             "No PV matches, so the PVC stays Pending.";
@@ -365,6 +368,13 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
             Summary::PodUnschedulable,
             Explanation::Text(Reason::BoundTooEarly),
         ),
+        Outcome::Bound(index) if request.scene == Scene::Class && index != RESTORED_VOLUME => {
+            return VerdictTexts {
+                tone: Tone::Danger,
+                summary: Summary::OtherInstead,
+                explanation: Explanation::Text(Reason::WrongClass),
+            };
+        }
         Outcome::Bound(index) => {
             let is_exact = request
                 .quantity()
@@ -382,7 +392,7 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
             };
             let summary = match request.scene {
                 Scene::Node if request.waits_for_consumer() => Summary::PodStarts,
-                Scene::Class if index == RESTORED_VOLUME => Summary::Restored,
+                Scene::Class => Summary::Restored,
                 _ if is_exact => Summary::BoundExactly,
                 Scene::Size => Summary::Units,
                 _ => Summary::Bound,

@@ -101,5 +101,7 @@ async fn only_the_empty_class_name_gets_the_restored_orders() {
     for (class, orders) in [("absent", 0), ("manual", 0), ("empty", 3)] {
         figure.choose("class", class).await;
         assert_eq!(figure.count(".seen li"), orders, "{class}");
+        let is_rejected = figure.count("[data-tone=rejected]") == 1;
+        assert_eq!(is_rejected, orders == 0, "{class}");
     }
 }

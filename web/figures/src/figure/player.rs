@@ -118,11 +118,12 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     }
 }
 
-/// Formats the current time, with tenths of a second if everything takes only a few seconds.
+/// Formats the current time, with tenths of a second if everything takes under a minute.
 fn elapsed(clock: &Clock, lang: Lang) -> String {
-    let time = if clock.end() < Millis::secs(6) {
+    let time = if clock.end() < Millis::minutes(1) {
         let Millis(now) = clock.now();
-        let seconds = format!("{}.{}", now / 1000, now / 100 % 10);
+        let tenths = (now + 50) / 100;
+        let seconds = format!("{}.{}", tenths / 10, tenths % 10);
         fill(TimeText::Seconds.text(lang), &[("seconds", &seconds)])
     } else {
         format_duration(clock.now(), lang)

@@ -15,7 +15,7 @@ texts! {
     pub enum Label {
         Title: "エージェントが動き出すまで", "How long until the agent can work?";
         Takeaway:
-            "プールは起動を速くするのではなく、頼まれる前に済ませている。",
+            "プールは起動を速くするのではなく、先に済ませておく仕組みだ。",
             "A warm pool does not start pods faster. It starts them in advance.";
         Start: "スタート", "Start";
         Conditions: "条件", "Conditions";

@@ -31,10 +31,10 @@ texts! {
         Empty: "空", "empty";
         Missing: "なし", "missing";
         AgentWaiting: "合図を待っている", "waiting for .ready";
-        AgentWorking: "作業している", "working";
+        AgentWorking: "作業中", "working";
         AgentWithoutFiles: "ファイルなしで作業中", "working, without files";
         AgentExited: "作業を終えた", "finished";
-        PodStopped: "停止した", "stopped";
+        PodStopped: "停止済み", "stopped";
     }
 }
 

@@ -50,6 +50,7 @@ texts! {
         StillInUse: "外れても、書き込みは続く。", "Unmounted, but the agent keeps writing.";
         Terminating: "{pod} の終了が始まる。", "{pod} starts to terminate.";
         PodDeleted: "{pod} が emptyDir ごと消える。", "{pod} is deleted with its emptyDir.";
+        PodFinalizerFailed: "Pod にも付けたが、守れなかった。", "The pod's own saved nothing.";
         Wiped:
             "Pod が止まり、kubelet がファイルを消す。",
             "The pod stops. The kubelet wipes {volume}.";
@@ -98,8 +99,8 @@ texts! {
             "アンマウントさえすれば、「ファイナライザーを付ける」は省けるだろうか。",
             "If you unmount anyway, can you skip “Add a finalizer”?";
         StopAgent:
-            "「エージェントを止める」は、ガイドにはない。これも省いてみよう。",
-            "The guide has no “Stop the agent”. Skip that instead.";
+            "Google のガイドにない「エージェントを止める」は、省けるだろうか。",
+            "Google's guide has no “Stop the agent”. Skip that instead.";
     }
 }
 
@@ -140,6 +141,9 @@ pub fn narration(run: &GuideRun, frame: &Frame, lang: Lang) -> String {
             still_in_use: true, ..
         } => Some(Narration::StillInUse),
         Event::Unmounted { .. } => Some(Narration::Unmounted),
+        Event::PodDeleted { pod: POD } if run.omission == Some(Omission::ClaimFinalizer) => {
+            Some(Narration::PodFinalizerFailed)
+        }
         Event::PodDeleted { pod: POD } => Some(Narration::PodDeleted),
         _ => None,
     };

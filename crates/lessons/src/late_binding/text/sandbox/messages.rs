@@ -246,10 +246,10 @@ texts! {
         Start: "Pod の起動", "starting the pod";
         Adopt: "プールの Pod の割り当て", "adopting a warm pod";
         AddFinalizer: "ファイナライザーの追加", "adding the finalizer";
-        CallDaemon: "デーモンの呼び出し", "calling the daemon";
+        CallDaemon: "マウントの依頼", "asking for the mount";
         Mount: "マウント", "mounting";
         Chown: "ファイルの所有者の変更", "changing file ownership";
-        Poll: ".ready の検知", "detecting .ready";
+        Poll: "完了の検知", "noticing the mount";
     }
 }
 
