@@ -263,12 +263,13 @@ test(
 );
 
 test(
-  'the terminal view of a site outage is diagnosed as lost quorum',
+  'the terminal view of an etcd outage is diagnosed as lost quorum',
   { ...why, url: '/page/en/outage/' },
   async ({ page }) => {
-    await page.locator('#outage [data-domain="hv-a"]').click();
-    await page.locator('#outage .terminal > summary').click();
-    await action(page.locator('#outage'), 'diagnose').click();
+    const figure = page.locator('#request-path');
+    await figure.locator('[data-part="etcd"]').click();
+    await figure.locator('.terminal > summary').click();
+    await action(figure, 'diagnose').click();
     await page.locator('[data-cause="quorum-lost"]').waitFor();
   },
 );
