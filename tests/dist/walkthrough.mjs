@@ -19,7 +19,7 @@ export async function walkThroughSite(page) {
   // These lessons load one module each.
   for (const slug of ['volumes', 'rollout', 'quorum']) {
     await page.locator(`.lessons a[href$="/${slug}/"]`).click();
-    await page.locator(`#${slug}[data-ready]`).waitFor();
+    await page.locator(`#${slug}[data-ready]`).waitFor({ state: 'attached' });
     await page.getByRole('link', { name: 'Lessons', exact: true }).click();
   }
 
