@@ -68,6 +68,13 @@ pub fn format_duration(time: Millis, lang: Lang) -> String {
     )
 }
 
+/// Formats a duration as a number of seconds without a unit, rounded to a tenth, such as `17.3`.
+#[must_use]
+pub fn format_seconds(Millis(millis): Millis) -> String {
+    let tenths = (millis + 50) / 100;
+    alloc::format!("{}.{}", tenths / 10, tenths % 10)
+}
+
 fn blocker_text(rule: Rule) -> BlockerText {
     BlockerText::ALL[rule as usize]
 }

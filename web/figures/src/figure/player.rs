@@ -6,7 +6,7 @@ use super::state::Playback;
 use gloo::events::EventListener;
 use gloo::render::request_animation_frame;
 use gloo::utils::document;
-use tsunagu_cluster_text::format_duration;
+use tsunagu_cluster_text::{format_duration, format_seconds};
 use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, texts};
 use tsunagu_model::time::Millis;
@@ -121,9 +121,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
 /// Formats the current time, with tenths of a second if everything takes under a minute.
 fn elapsed(clock: &Clock, lang: Lang) -> String {
     let time = if clock.end() < Millis::minutes(1) {
-        let Millis(now) = clock.now();
-        let tenths = (now + 50) / 100;
-        let seconds = format!("{}.{}", tenths / 10, tenths % 10);
+        let seconds = format_seconds(clock.now());
         fill(TimeText::Seconds.text(lang), &[("seconds", &seconds)])
     } else {
         format_duration(clock.now(), lang)

@@ -5,6 +5,7 @@ use crate::late_binding::cold_start::{Conditions, Race};
 use alloc::borrow::ToOwned;
 use alloc::format;
 use alloc::string::String;
+use tsunagu_cluster_text::format_seconds;
 use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone, texts};
 use tsunagu_model::time::Millis;
@@ -112,8 +113,7 @@ fn duration_with_units(Millis(millis): Millis, milliseconds: &str, seconds: &str
     if millis < 1_000 {
         return format!("{millis} {milliseconds}");
     }
-    let tenths = (millis + 50) / 100;
-    format!("{}.{} {seconds}", tenths / 10, tenths % 10)
+    format!("{} {seconds}", format_seconds(Millis(millis)))
 }
 
 /// Returns the verdict that compares a cold and a warm start. `now` is the time since both began,
