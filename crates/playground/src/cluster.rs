@@ -26,7 +26,6 @@ pub(crate) use mirror::is_custom_condition;
 
 use crate::controllers::{self, Api, Memory};
 use crate::error::Result;
-use crate::json::JsonExt;
 use crate::limits;
 use crate::placement::{Placement, WORKSTATION};
 use crate::runtime::{FailureDomains, Host, Place, ProcessId, Runtime};
@@ -38,12 +37,11 @@ use std::rc::Rc;
 use tsunagu_i18n::{Lang, localized};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    Command, CsiDriver, DisruptionBudget, EVENT_TTL, Event, EventKind, InitialState, Operation,
-    Rejection, VolumeId, World,
+    Command, CsiDriver, DisruptionBudget, Event, EventKind, InitialState, Operation, Rejection,
+    VolumeId, World,
 };
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
-use tsunagu_printer::yaml::timestamp;
 use tsunagu_shell::{Call, Environment, Files, Inode};
 
 /// The manifests of the StorageClasses with which every cluster starts.
@@ -361,12 +359,7 @@ impl Cluster {
             self.mirror(false);
             self.settle();
         }
-        if self.now() > EVENT_TTL {
-            let oldest = timestamp(self.now() - EVENT_TTL);
-            self.store.expire(Kind::EVENT, |event| {
-                event.text("/lastTimestamp") <= oldest.as_str()
-            });
-        }
+        self.store.expire_events();
     }
 
     /// Runs the cluster through the steps that follow each other closely.

@@ -25,8 +25,9 @@ use crate::controllers::API_ADDRESS;
 use crate::error::{Error, Result, check_size};
 use crate::json::{JsonExt, plain};
 use crate::limits;
+use crate::objects::ResourceExt;
 use crate::runtime::{Place, ProcessId, VERSION};
-use crate::store::{Key, Kind, Object, labels, validate};
+use crate::store::{Key, Kind, Object, validate};
 use crate::template::jsonpath;
 use crate::typos;
 use crate::why::Question;
@@ -474,7 +475,7 @@ impl Kubectl<'_, '_> {
                     .filter(|it| self.is_in_namespace(targets, &it.key))
                     .cloned(),
             );
-            all.sort_by_cached_key(|it| (kind == Kind::EVENT).then(|| it.version()));
+            all.sort_by_cached_key(|it| (kind == Kind::EVENT).then(|| it.resource_version()));
             objects.extend(all);
         }
         for key in keys {
@@ -698,6 +699,6 @@ impl Targets {
             }
         }
         let mut requirements = self.selector.iter().flat_map(|it| &it.requirements);
-        Ok(requirements.all(|requirement| requirement.matches(&labels(manifest))))
+        Ok(requirements.all(|requirement| requirement.matches(&manifest.labels())))
     }
 }

@@ -22,6 +22,7 @@ mod json;
 mod kubectl;
 pub mod limits;
 mod notes;
+mod objects;
 pub mod packing;
 mod placement;
 mod runtime;

@@ -24,15 +24,15 @@ pub(crate) use images::{is_database, is_valid_image, surely_exists};
 pub(crate) use mount_errors::{check_nfs, unprocessed};
 pub(crate) use network::{node_address, selected_pods, target_port};
 pub(crate) use programs::{Host, NODE_PROGRAMS, TERMINAL_PROGRAMS};
-pub(crate) use volumes::{FILESTORE_ADDRESS, Source, bytes};
+pub(crate) use volumes::{FILESTORE_ADDRESS, Source};
 
 use crate::error::describe_abort;
 use crate::json::JsonExt;
 use crate::limits;
 use crate::notes::Notes;
+use crate::objects::{PodSpecExt, ResourceExt};
 use crate::placement::{Placement, WORKSTATION};
 use crate::seeds::Seeds;
-use crate::store::validate::containers;
 use crate::store::{Object, Store};
 use editor::EditedFile;
 use kubelet::Sandbox;
@@ -505,7 +505,7 @@ impl Runtime {
             return;
         };
         let sandbox = self.sandboxes.get(&id);
-        if let Some(spec) = sandbox.and_then(|it| containers(&it.pod["spec"]).nth(index)) {
+        if let Some(spec) = sandbox.and_then(|it| it.pod.spec().all_containers().nth(index)) {
             let name = spec.text("/name");
             let is_main = self
                 .container(place)

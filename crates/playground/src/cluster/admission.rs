@@ -4,8 +4,8 @@ use super::{convert, fields};
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::limits;
-use crate::store::validate::{HEALTH_PORT, containers};
-use crate::store::{Key, Kind, OWNERS, Object, Store};
+use crate::objects::{ClaimExt, PodExt, PodSpecExt, WorkloadExt, claim, meta, service};
+use crate::store::{Key, Kind, Object, Store};
 use serde_json::Value;
 use tsunagu_i18n::localized;
 use tsunagu_manifests::request;
@@ -36,12 +36,16 @@ pub(super) fn admit(object: &Object, store: &Store, world: &World) -> Result {
             Err(key.not_simulated("allowedTopologies"))
         }
         // Its deletion may have to be refused, which the garbage collector could not do.
-        Kind::CSI_DRIVER if object.at(OWNERS).is_array() => Err(key.not_simulated(OWNERS)),
+        Kind::CSI_DRIVER if object.at(meta::OWNER_REFERENCES).is_array() => {
+            Err(key.not_simulated(meta::OWNER_REFERENCES))
+        }
         Kind::SERVICE
-            if object.at(HEALTH_PORT).is_number()
-                && old.is_none_or(|it| it.at(HEALTH_PORT) != object.at(HEALTH_PORT)) =>
+            if object.at(service::HEALTH_PORT).is_number()
+                && old.is_none_or(|it| {
+                    it.at(service::HEALTH_PORT) != object.at(service::HEALTH_PORT)
+                }) =>
         {
-            Err(key.not_simulated(HEALTH_PORT))
+            Err(key.not_simulated(service::HEALTH_PORT))
         }
         Kind::CLAIM if old.is_none() => check_claim(key, object),
         _ if old.is_some_and(|it| key.kind == Kind::POD || it.pod_spec() == object.pod_spec()) => {
@@ -54,10 +58,10 @@ pub(super) fn admit(object: &Object, store: &Store, world: &World) -> Result {
 
 /// Checks a PVC, or a template for one in the object `key`.
 fn check_claim(key: &Key, claim: &Value) -> Result {
-    if claim.at(convert::SELECTED_NODE).is_string() && claim.at("/spec/volumeName").is_null() {
-        return Err(key.not_simulated(convert::SELECTED_NODE));
+    if claim.at(claim::SELECTED_NODE).is_string() && claim.volume_name().is_none() {
+        return Err(key.not_simulated(claim::SELECTED_NODE));
     }
-    let source = convert::data_source(claim);
+    let source = claim.data_source();
     match (source.text("/kind"), source.text("/apiGroup")) {
         (_, "") | ("VolumeSnapshot", "snapshot.storage.k8s.io") => Ok(()),
         (kind, _) => Err(Error::not_simulated(format!("dataSource: {kind}"))),
@@ -74,10 +78,10 @@ fn check_pod(object: &Object, store: &Store, world: &World) -> Result {
         check_gvisor(key, pod)?;
     }
     let ephemeral = pod
-        .items("/volumes")
+        .volumes()
         .iter()
         .map(|it| it.at("/ephemeral/volumeClaimTemplate"));
-    for claim in ephemeral.chain(object.items("/spec/volumeClaimTemplates")) {
+    for claim in ephemeral.chain(object.claim_templates()) {
         check_claim(key, claim)?;
     }
     let spec = convert::pod(object, store);
@@ -95,13 +99,12 @@ fn check_gvisor(key: &Key, pod: &Value) -> Result {
     let uses = [
         (
             "privileged",
-            containers(pod).any(|it| it.at("/securityContext/privileged") == true),
+            pod.all_containers()
+                .any(|it| it.at("/securityContext/privileged") == true),
         ),
         (
             "hostPath",
-            pod.items("/volumes")
-                .iter()
-                .any(|it| it["hostPath"].is_object()),
+            pod.volumes().iter().any(|it| it["hostPath"].is_object()),
         ),
         ("hostPID", pod["hostPID"] == true),
         ("hostNetwork", pod["hostNetwork"] == true),
@@ -116,7 +119,7 @@ fn check_gvisor(key: &Key, pod: &Value) -> Result {
 }
 
 fn check_limits(key: &Key, pod: &Value) -> Result {
-    if containers(pod).count() > limits::CONTAINERS {
+    if pod.all_containers().count() > limits::CONTAINERS {
         return Err(key.not_simulated(&format!("containers[{}]", limits::CONTAINERS)));
     }
     let propagations = |container: &Value| {
@@ -125,7 +128,10 @@ fn check_limits(key: &Key, pod: &Value) -> Result {
             .filter(|it| !["", "None"].contains(&it.text("/mountPropagation")))
             .count()
     };
-    if containers(pod).any(|it| propagations(it) > limits::PROPAGATIONS) {
+    if pod
+        .all_containers()
+        .any(|it| propagations(it) > limits::PROPAGATIONS)
+    {
         return Err(key.not_simulated(&format!("mountPropagation × {}", limits::PROPAGATIONS + 1)));
     }
     Ok(())
@@ -136,7 +142,9 @@ fn check_placement(key: &Key, pod: &PodSpec, store: &Store, world: &World) -> Re
     if let Some(name) = &pod.node_name {
         let node = world.node_named(name).and_then(|it| world.node(it));
         let others = store.list(Kind::POD).filter(|it| {
-            key.kind == Kind::POD && !it.is_finished() && it.text("/spec/nodeName") == name.as_str()
+            key.kind == Kind::POD
+                && !it.is_finished()
+                && it.node_name().unwrap_or_default() == name.as_str()
         });
         if !node.is_some_and(|it| would_keep(it, pod, others.map(|it| convert::pod(it, store)))) {
             return Err(Error::NotSimulated(localized!(

@@ -2,9 +2,9 @@
 
 use super::{Cluster, fields, platforms};
 use crate::json::JsonExt;
+use crate::objects::{ClassExt, PodSpecExt, StorageExt, VolumeExt, WorkloadExt};
 use crate::runtime::{Source, is_valid_image, surely_exists};
-use crate::store::validate::containers;
-use crate::store::{Kind, Object, class_name};
+use crate::store::{Kind, Object};
 use tsunagu_i18n::{Text, localized};
 use tsunagu_manifests::drivers::{NO_PROVISIONER, is_well_known_class};
 use tsunagu_shell::normalize;
@@ -34,7 +34,10 @@ impl Cluster {
 
     /// Returns a note on each thing outside the API that an object relies on.
     fn assumptions(&self, object: &Object) -> Vec<Text> {
-        let images = containers(object.pod_spec()).map(|it| it.text("/image"));
+        let images = object
+            .pod_spec()
+            .all_containers()
+            .map(|it| it.text("/image"));
         let assumed = images.filter(|it| is_valid_image(it) && !surely_exists(it));
         let mut notes = Vec::from_iter(assumed.map(|image| {
             localized!(
@@ -42,12 +45,7 @@ impl Cluster {
                 "The image {image} is assumed to exist. Nothing is pulled."
             )
         }));
-        for volume in object
-            .pod_spec()
-            .items("/volumes")
-            .iter()
-            .chain([&object["spec"]])
-        {
+        for volume in object.pod_spec().volumes().iter().chain([&object["spec"]]) {
             notes.extend(match Source::of(volume) {
                 Source::Export(server, path) => Some(localized!(
                     "エクスポート {server}{path} は、サーバー名を解決できれば、存在して誰でも書き込めるものとして扱う。",
@@ -77,7 +75,10 @@ impl Cluster {
             ));
         }
         notes.extend(self.parameter_notes(object));
-        let mounts = containers(object.pod_spec()).flat_map(|it| it.items("/volumeMounts"));
+        let mounts = object
+            .pod_spec()
+            .all_containers()
+            .flat_map(|it| it.items("/volumeMounts"));
         let paths = mounts.map(|it| normalize(it.text("/mountPath")));
         for path in paths.filter(|it| PROGRAM_DIRECTORIES.contains(&&**it)) {
             notes.push(localized!(
@@ -86,9 +87,9 @@ impl Cluster {
             ));
         }
         let driver = match object.key.kind {
-            Kind::CLASS => object.text("/provisioner"),
+            Kind::CLASS => object.provisioner(),
             Kind::CSI_DRIVER => &object.key.name,
-            _ => object.text("/spec/csi/driver"),
+            _ => object.csi_driver().unwrap_or_default(),
         };
         if !driver.is_empty() && !self.has_driver(driver) {
             notes.push(localized!(
@@ -98,11 +99,8 @@ impl Cluster {
         } else if driver.contains('/') && driver != NO_PROVISIONER {
             notes.push(provisioner_note(driver));
         }
-        let claims = object
-            .items("/spec/volumeClaimTemplates")
-            .iter()
-            .chain([&**object]);
-        for class in claims.filter_map(class_name) {
+        let claims = object.claim_templates().iter().chain([&**object]);
+        for class in claims.filter_map(|claim| claim.class_name()) {
             if is_well_known_class(class)
                 && self.store.get(&Kind::CLASS.key("", class)).is_none()
                 && !self.platform_classes.is_available(class)

@@ -2,9 +2,13 @@
 
 use super::platforms::standard_label;
 use crate::json::{JsonExt, plain};
+use crate::objects::selector::{labels_in, requirements};
+use crate::objects::volume::csi_source;
+use crate::objects::{
+    ClaimExt, ClassExt, PodExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt, WorkloadExt, meta,
+};
 use crate::seeds::hash;
-use crate::store::validate::csi_source;
-use crate::store::{Object, Store, class_name, is_default_class, labels, labels_at, requirements};
+use crate::store::{Object, Store};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use tsunagu_manifests::drivers::{NO_PROVISIONER, regional_driver};
@@ -16,8 +20,6 @@ use tsunagu_model::cluster::{
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
-
-pub(super) const SELECTED_NODE: &str = "/metadata/annotations/volume.kubernetes.io~1selected-node";
 
 fn optional_name(text: &str) -> Option<Name> {
     (!text.is_empty()).then(|| Name::new_unchecked(text))
@@ -50,16 +52,13 @@ fn reclaim_policy(text: &str) -> ReclaimPolicy {
 /// Returns the number that a pod shares with those from which the scheduler spreads it.
 pub(super) fn workload(pod: &Object, store: &Store) -> Option<u32> {
     let workload = store.workload_of(pod)?;
-    workload
-        .at("/spec/replicas")
-        .is_number()
-        .then(|| hash(workload.uid()) as u32)
+    workload.is_scalable().then(|| hash(workload.uid()) as u32)
 }
 
 /// Converts a pod, or the placement of a pod template.
 pub(super) fn pod(object: &Object, store: &Store) -> PodSpec {
     let mut pod =
-        json!({"metadata": {"labels": object.at("/metadata/labels")}, "spec": object.pod_spec()});
+        json!({"metadata": {"labels": object.at(meta::LABELS)}, "spec": object.pod_spec()});
     store.apply_runtime_class(&mut pod["spec"]);
     let mut constraints = PodConstraints::from_json(&pod, &object.key.namespace);
     constraints.scheduling.external_workload = workload(object, store);
@@ -68,8 +67,8 @@ pub(super) fn pod(object: &Object, store: &Store) -> PodSpec {
         .map(|(_, key)| Name::new_unchecked(&key.name));
     PodSpec {
         namespace: Name::new_unchecked(&object.key.namespace),
-        node_name: optional_name(pod.text("/spec/nodeName")),
-        node_selector: labels_at(&pod, "/spec/nodeSelector"),
+        node_name: optional_name(pod.node_name().unwrap_or_default()),
+        node_selector: labels_in(pod.spec().node_selector()),
         unreachable_toleration: unreachable_toleration(&constraints.scheduling),
         termination_grace: Millis::secs(constraints.grace_period_seconds.into()),
         scheduling: Arc::new(constraints.scheduling),
@@ -77,29 +76,22 @@ pub(super) fn pod(object: &Object, store: &Store) -> PodSpec {
     }
 }
 
-/// Returns the `dataSource` of a PVC, or null.
-pub(super) fn data_source(claim: &Value) -> &Value {
-    claim["spec"]
-        .get("dataSource")
-        .unwrap_or(claim.at("/spec/dataSourceRef"))
-}
-
 /// The model clones PVCs itself, and takes a restored snapshot for an empty volume.
 pub(super) fn claim(object: &Object) -> ClaimSpec {
-    let source = data_source(object);
+    let source = object.data_source();
     ClaimSpec {
         namespace: Name::new_unchecked(&object.key.namespace),
         name: Name::new_unchecked(&object.key.name),
-        class: class_name(object).and_then(optional_name),
-        explicitly_no_class: class_name(object) == Some(""),
-        size: size(object.at("/spec/resources/requests/storage")),
+        class: object.class_name().and_then(optional_name),
+        explicitly_no_class: object.class_name() == Some(""),
+        size: size(object.requested_storage()),
         access_modes: access_modes(object),
-        block: object.text("/spec/volumeMode") == "Block",
+        block: object.is_block(),
         data_source: optional_name(source.text("/name"))
             .filter(|_| source["kind"] == object["kind"]),
         attributes_class: None,
-        selector: requirements(object.at("/spec/selector")),
-        volume_name: optional_name(object.text("/spec/volumeName")),
+        selector: requirements(object.selector()),
+        volume_name: optional_name(object.volume_name().unwrap_or_default()),
     }
 }
 
@@ -119,10 +111,10 @@ pub(super) fn volume(object: &Object) -> VolumeSpec {
             .as_str()
             .unwrap_or(&object.key.name)
             .into(),
-        class: class_name(object).and_then(optional_name),
-        size: size(object.at("/spec/capacity/storage")),
+        class: object.class_name().and_then(optional_name),
+        size: size(object.capacity()),
         access_modes: access_modes(object),
-        block: object.text("/spec/volumeMode") == "Block",
+        block: object.is_block(),
         attributes_class: None,
         // One without a namespace or a name matches no PVC.
         claim_ref: object["spec"].get("claimRef").map(|it| ClaimRef {
@@ -130,15 +122,15 @@ pub(super) fn volume(object: &Object) -> VolumeSpec {
             name: Name::new_unchecked(it.text("/name")),
         }),
         node_affinity: terms.map(|it| it.iter().map(term).collect()),
-        labels: labels(object),
-        reclaim_policy: reclaim_policy(object.text("/spec/persistentVolumeReclaimPolicy")),
+        labels: object.labels(),
+        reclaim_policy: reclaim_policy(object.reclaim_policy()),
         read_only: false,
     }
 }
 
 pub(super) fn class(object: &Object) -> StorageClass {
-    let provisioner = object.text("/provisioner");
-    let mut parameters = object.fields("/parameters");
+    let provisioner = object.provisioner();
+    let mut parameters = object.parameters();
     let regional = parameters.find_map(|(_, it)| regional_driver(provisioner, it.text("")));
     let terms = object.items("/allowedTopologies").iter();
     let topologies = terms
@@ -157,7 +149,7 @@ pub(super) fn class(object: &Object) -> StorageClass {
         },
         reclaim_policy: reclaim_policy(object.text("/reclaimPolicy")),
         allow_volume_expansion: object["allowVolumeExpansion"] == true,
-        is_default: is_default_class(object),
+        is_default: object.is_default_class(),
         allowed_topologies: topologies.collect(),
     }
 }

@@ -3,6 +3,7 @@
 use super::provisioner::unknown_reserved_name;
 use crate::error::Result;
 use crate::json::{JsonExt, plain};
+use crate::objects::ClassExt;
 use crate::store::Object;
 use crate::store::schema::{Shape, Type};
 use crate::yaml::built_in;
@@ -92,7 +93,7 @@ fn unlisted(object: &Object, ty: Type, name: &str, value: &Value) -> Vec<String>
         _ => {
             is_allowed(key)
                 || unknown_reserved_name(key).is_some()
-                || regional_driver(object.text("/provisioner"), value.text("")).is_some()
+                || regional_driver(object.provisioner(), value.text("")).is_some()
         }
     };
     let items = match value {

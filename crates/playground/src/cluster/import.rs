@@ -3,8 +3,9 @@
 use super::Cluster;
 use crate::controllers::{deployments, stateful_sets};
 use crate::json::{JsonExt, non_empty};
+use crate::objects::{ResourceExt, WorkloadExt, meta};
 use crate::placement::Placement;
-use crate::store::{Key, Kind, OWNERS, validate};
+use crate::store::{Key, Kind, validate};
 use serde_json::{Value, json};
 use tsunagu_i18n::Lang;
 use tsunagu_model::cluster::{Command, Event, PodSpec, VolumeId, Workload, WorkloadKind, World};
@@ -21,7 +22,7 @@ impl Cluster {
     ) -> (Cluster, Vec<Value>) {
         let mut cluster = Cluster::with_world(world.clone(), Placement::of(&world), lang);
         for class in Printer::new(&world, &[]).manifests(Kind::CLASS.name(), |_| true) {
-            let key = Kind::CLASS.key("", class.text("/metadata/name"));
+            let key = Kind::CLASS.key("", class.name());
             cluster.withdraw_platform_class(&key.name);
             cluster.add(&key, class);
         }
@@ -61,7 +62,7 @@ impl Cluster {
             });
             remove_nulls(&mut manifest);
             manifests.push(manifest.clone());
-            manifest.set(validate::LAST_APPLIED, manifest.to_string());
+            manifest.set(meta::LAST_APPLIED, manifest.to_string());
             if exists {
                 cluster.add(&key, manifest);
             }
@@ -118,13 +119,13 @@ impl Cluster {
                     continue;
                 };
                 let (mut manifest, owner) = match key.kind {
-                    Kind::DEPLOYMENT => (history.at("/spec/template").clone(), &history),
+                    Kind::DEPLOYMENT => (history.template().clone(), &history),
                     _ => (
                         stateful_sets::replica(&object, &history, replica.ordinal.into()),
                         &object,
                     ),
                 };
-                manifest.set(OWNERS, owner.as_owner());
+                manifest.set(meta::OWNER_REFERENCES, owner.as_owner());
                 self.add(&key.sibling(Kind::POD, pod.name.as_str()), manifest);
             }
         }

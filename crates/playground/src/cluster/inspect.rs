@@ -2,7 +2,9 @@
 
 use super::{Cluster, NAMESPACES};
 use crate::json::JsonExt;
-use crate::store::{Kind, OWNERS, Object, TEMPLATE_HASH, selects};
+use crate::objects::selector::selects;
+use crate::objects::{PodSpecExt, ResourceExt, WorkloadExt, meta, workload};
+use crate::store::{Kind, Object};
 use serde_json::json;
 use std::collections::BTreeMap;
 use tsunagu_model::cluster::{PodId, VolumeId};
@@ -111,10 +113,10 @@ impl Cluster {
         let sandbox = self
             .store
             .get(&pod.key.sibling(Kind::SANDBOX, &pod.key.name));
-        let prefix = sandbox.unwrap_or(pod).text("/metadata/generateName");
+        let prefix = sandbox.unwrap_or(pod).text(meta::GENERATE_NAME);
         let prefix = prefix.trim_end_matches('-');
         let prefix = prefix
-            .strip_suffix(pod.text(TEMPLATE_HASH))
+            .strip_suffix(pod.text(workload::TEMPLATE_HASH))
             .unwrap_or(prefix);
         match prefix.trim_end_matches('-') {
             "" => &pod.key.name,
@@ -145,7 +147,7 @@ impl Cluster {
             .store
             .get(&pod.key.sibling(Kind::SANDBOX, &pod.key.name))?;
         let owner = sandbox
-            .items(OWNERS)
+            .owner_references()
             .first()
             .filter(|_| pod.is_owned_by(sandbox))?;
         Some(match sandbox.is_controlled_by(Kind::WARM_POOL) {
@@ -168,7 +170,7 @@ impl Cluster {
         let budget = self.store.list(Kind::BUDGET).find(|it| {
             it.key.namespace == pod.key.namespace
                 && it.at("/status/disruptionsAllowed") == 0
-                && selects(it.at("/spec/selector"), &pod)
+                && selects(it.selector(), &pod)
         });
         budget.map(|it| &*it.key.name)
     }
@@ -193,7 +195,7 @@ impl Cluster {
             return Vec::new();
         };
         let mut sources = vec![(None, self.runtime.container_files(pod))];
-        for volume in object.items("/spec/volumes") {
+        for volume in object.spec().volumes() {
             let (name, mut types) = (volume.text("/name"), INLINE_SOURCES.into_iter());
             if let Some(source) = types.find(|source| volume.get(source).is_some())
                 && let Some(root) = self.runtime.volume_root(&self.world, pod, name)
@@ -230,7 +232,7 @@ impl Cluster {
 
 /// Returns the first path at which a container of a pod has the volume with this name.
 fn mount_path<'a>(pod: &'a Object, volume: &str) -> Option<&'a str> {
-    let containers = pod.items("/spec/containers").iter();
+    let containers = pod.spec().containers().iter();
     let mut uses = containers.flat_map(|container| {
         let devices = container.items("/volumeDevices");
         container.items("/volumeMounts").iter().chain(devices)

@@ -1,13 +1,16 @@
 //! The adapter's second half, which writes what the model has done to the store.
 
 use super::Cluster;
-use super::convert::SELECTED_NODE;
 use super::platforms::replace_source;
 use crate::json::{JsonExt, non_empty};
+use crate::objects::values::format_resource;
+use crate::objects::{
+    ClaimExt, ClassExt, PodExt, ResourceExt, VolumeExt, claim, meta, node, pod, volume,
+};
 use crate::runtime::{FILESTORE_ADDRESS, NODE_RESOURCES, VERSION, node_address};
 use crate::seeds::{hash, suffix};
 use crate::store::validate::normalize;
-use crate::store::{DeleteOptions, Key, Kind, Notice, Object, format_resource};
+use crate::store::{DeleteOptions, Key, Kind, Notice, Object};
 use serde_json::{Value, json};
 use std::cell::LazyCell;
 use std::rc::Rc;
@@ -18,10 +21,6 @@ use tsunagu_model::names::Name;
 use tsunagu_printer::Printer;
 use tsunagu_printer::yaml::event_manifests;
 
-const BIND_COMPLETED: &str = "/metadata/annotations/pv.kubernetes.io~1bind-completed";
-pub(super) const BOUND_BY_CONTROLLER: &str =
-    "/metadata/annotations/pv.kubernetes.io~1bound-by-controller";
-const PROVISIONER: &str = "/metadata/annotations/volume.kubernetes.io~1storage-provisioner";
 const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
 const VOLUME_PROTECTION: &str = "kubernetes.io/pv-protection";
 
@@ -35,24 +34,21 @@ pub(crate) fn is_custom_condition(condition: &Value) -> bool {
 fn has_foreign_finalizer(object: &Object) -> bool {
     let known = [CLAIM_PROTECTION, "foregroundDeletion", "orphan"];
     object
-        .items("/metadata/finalizers")
+        .finalizers()
         .iter()
         .any(|it| !known.contains(&it.text("")))
 }
 
 /// Returns whether a pod keeps a PVC from being removed. Once shut down, it lets its own ones go.
 pub(super) fn protects(pod: &Object, claim: &Key) -> bool {
-    pod.at("/spec/nodeName").is_string()
+    pod.node_name().is_some()
         && pod.claims().any(|(volume, key)| {
             key == *claim && !(pod.is_past_grace() && volume["ephemeral"].is_object())
         })
 }
 
 fn key_of(kind: Kind, manifest: &Value) -> Key {
-    kind.key(
-        manifest.text("/metadata/namespace"),
-        manifest.text("/metadata/name"),
-    )
+    kind.key(manifest.namespace(), manifest.name())
 }
 
 impl Cluster {
@@ -145,7 +141,7 @@ impl Cluster {
         });
         let printed = |kind: Kind, namespace: &str, name: &Name| {
             let mut all = printer.manifests(kind.name(), |it| it == name).into_iter();
-            all.find(|it| it.text("/metadata/namespace") == namespace)
+            all.find(|it| it.namespace() == namespace)
                 .unwrap_or_default()
         };
         for (id, node) in nodes {
@@ -219,11 +215,10 @@ impl Cluster {
                 .cloned(),
         ) {
             self.store.delete(&gone.key, DeleteOptions::default());
-            self.store
-                .set(&gone.key, [("/metadata/finalizers", Value::Null)]);
+            self.store.set(&gone.key, [(meta::FINALIZERS, Value::Null)]);
         }
         for (key, mut manifest) in names.iter().zip(manifests) {
-            let is_deleted = manifest.at("/metadata/deletionTimestamp").is_string();
+            let is_deleted = manifest.at(meta::DELETION_TIMESTAMP).is_string();
             let attacher = manifest.at("/spec/attacher").as_str();
             let finalizers =
                 attacher.map(|it| [format!("external-attacher/{}", it.replace('.', "-"))]);
@@ -233,9 +228,9 @@ impl Cluster {
                 Some(old) if is_deleted || !old.is_terminating() => {
                     // The spec of an attachment stays, even if the model forgets its PV.
                     let field = if kind == Kind::ATTACHMENT {
-                        "/status"
+                        meta::STATUS
                     } else {
-                        "/spec"
+                        meta::SPEC
                     };
                     self.store.set(key, [(field, manifest.at(field).clone())]);
                 }
@@ -250,7 +245,7 @@ impl Cluster {
     /// Lists only the drivers that are installed and use CSI.
     fn mirror_drivers(&mut self, printer: &Printer) {
         let mut drivers = printer.manifests(Kind::CSI_DRIVER.name(), |_| true);
-        drivers.retain(|it| self.has_csi_driver(it.text("/metadata/name")));
+        drivers.retain(|it| self.has_csi_driver(it.name()));
         let mut nodes = printer.manifests(Kind::CSI_NODE.name(), |_| true);
         for node in &mut nodes {
             node.set(
@@ -282,7 +277,7 @@ impl Cluster {
         let capacity = NODE_RESOURCES.map(|(name, it)| (name, format_resource(it * 1000)));
         printed.set("/status/allocatable", Value::from_iter(capacity.clone()));
         printed.set("/status/capacity", Value::from_iter(capacity));
-        let heartbeat = "/status/conditions/0/lastHeartbeatTime";
+        let heartbeat = node::HEARTBEAT;
         let Some(old) = self.store.get(&key) else {
             return drop(self.add(&key, printed));
         };
@@ -294,7 +289,7 @@ impl Cluster {
         }
         self.store.set(
             &key,
-            ["/spec", "/status"].map(|it| (it, printed.at(it).clone())),
+            [meta::SPEC, meta::STATUS].map(|it| (it, printed.at(it).clone())),
         );
     }
 
@@ -310,7 +305,7 @@ impl Cluster {
             self.store.delete(key, DeleteOptions::default());
         }
         if is_removed {
-            self.store.set_finalizer(key, finalizer, false);
+            self.store.remove_finalizer(key, finalizer);
         }
         !is_removed
     }
@@ -328,31 +323,30 @@ impl Cluster {
         ) {
             return;
         }
-        let mut conditions = object.items("/status/conditions").to_vec();
+        let mut conditions = object.conditions().to_vec();
         conditions.retain(is_custom_condition);
-        conditions.extend_from_slice(printed.items("/status/conditions"));
-        printed.set("/status/conditions", non_empty(conditions));
+        conditions.extend_from_slice(printed.conditions());
+        printed.set(meta::CONDITIONS, non_empty(conditions));
         let volume = claim.volume.and_then(|id| self.world.volume(id));
-        if let Some(volume) = volume.filter(|_| printed.text("/status/phase") == "Bound") {
+        if let Some(volume) = volume.filter(|_| printed.phase() == "Bound") {
             printed.set(
                 "/status/accessModes",
                 Value::from_iter(volume.spec.access_modes.iter().map(|it| it.as_str())),
             );
-        } else if object.at(BIND_COMPLETED).is_string() {
+        } else if object.at(claim::BIND_COMPLETED).is_string() {
             // That includes an exported PVC, which claims to have been bound.
-            printed.set("/status/phase", "Lost");
+            printed.set(meta::PHASE, "Lost");
         }
-        let is_chosen =
-            object.at("/spec/volumeName").is_null() && printed.at("/spec/volumeName").is_string();
-        printed.set(BOUND_BY_CONTROLLER, is_chosen.then_some("yes"));
-        let kept = [BIND_COMPLETED, BOUND_BY_CONTROLLER]
+        let is_chosen = object.volume_name().is_none() && printed.volume_name().is_some();
+        printed.set(claim::BOUND_BY_CONTROLLER, is_chosen.then_some("yes"));
+        let kept = [claim::BIND_COMPLETED, claim::BOUND_BY_CONTROLLER]
             .into_iter()
             .filter(|it| !printed.at(it).is_null());
         let fields = kept.chain([
-            SELECTED_NODE,
-            "/spec/storageClassName",
-            "/spec/volumeName",
-            "/status",
+            claim::SELECTED_NODE,
+            claim::CLASS_NAME,
+            claim::VOLUME_NAME,
+            meta::STATUS,
         ]);
         self.store
             .set(&key, fields.map(|it| (it, printed.at(it).clone())));
@@ -392,7 +386,7 @@ impl Cluster {
         }
         let claim_ref = claim
             .filter(|it| {
-                it.uid() != object.text("/spec/claimRef/uid")
+                it.uid() != object.claim_uid().unwrap_or_default()
                     || object.at("/spec/claimRef/kind").is_null()
             })
             .map(|claim| {
@@ -401,7 +395,7 @@ impl Cluster {
                     Key {
                         namespace, name, ..
                     },
-                ) = (claim.at("/metadata/resourceVersion"), &claim.key);
+                ) = (claim.at(meta::RESOURCE_VERSION), &claim.key);
                 json!({
                     "apiVersion": "v1",
                     "kind": Kind::CLAIM.name(),
@@ -411,20 +405,21 @@ impl Cluster {
                     "uid": claim.uid(),
                 })
             });
-        if claim_ref.is_some() && object.at("/spec/claimRef").is_null() {
-            self.store.set(&key, [(BOUND_BY_CONTROLLER, "yes".into())]);
+        if claim_ref.is_some() && object.claim_ref().is_null() {
+            self.store
+                .set(&key, [(claim::BOUND_BY_CONTROLLER, "yes".into())]);
         }
         // The controller never writes the reason, and the message only with a new phase.
-        printed.set_default("/status/reason", object.at("/status/reason").clone());
-        if printed.at("/status/phase") == object.at("/status/phase") {
-            printed.set_default("/status/message", object.at("/status/message").clone());
+        printed.set_default(meta::REASON, object.at(meta::REASON).clone());
+        if printed.at(meta::PHASE) == object.at(meta::PHASE) {
+            printed.set_default(meta::MESSAGE, object.at(meta::MESSAGE).clone());
         }
-        let fields = ["/spec/capacity", "/status"].map(|it| (it, printed.at(it).clone()));
+        let fields = [volume::CAPACITY, meta::STATUS].map(|it| (it, printed.at(it).clone()));
         self.store.set(
             &key,
             fields
                 .into_iter()
-                .chain(claim_ref.map(|it| ("/spec/claimRef", it))),
+                .chain(claim_ref.map(|it| (volume::CLAIM_REF, it))),
         );
     }
 
@@ -432,21 +427,21 @@ impl Cluster {
     fn provisioned_volume(&self, mut manifest: Value) -> Value {
         let class = self.store.class_of(&manifest);
         let provisioner = class
-            .map_or(manifest.text("/spec/csi/driver"), |it| {
-                it.text("/provisioner")
+            .map_or(manifest.csi_driver().unwrap_or_default(), |it| {
+                it.provisioner()
             })
             .to_owned();
-        let name = &manifest.text("/metadata/name").to_owned();
+        let name = &manifest.name().to_owned();
         // A handle that a reader could guess might already be in a PV of theirs.
         let handle = format!("vol-{}", suffix(hash(name), 8));
         if provisioner.starts_with("filestore.") {
             let attributes = json!({"ip": FILESTORE_ADDRESS, "volume": name});
-            manifest.set("/spec/csi/volumeAttributes", attributes);
+            manifest.set(volume::CSI_ATTRIBUTES, attributes);
         }
-        let mut parameters = class.into_iter().flat_map(|it| it.fields("/parameters"));
+        let mut parameters = class.into_iter().flat_map(|it| it.parameters());
         let format = parameters.find(|(name, _)| name.to_lowercase().ends_with("fstype"));
         manifest.set("/spec/csi/fsType", format.map(|it| it.1.clone()));
-        manifest.set("/spec/csi/volumeHandle", handle);
+        manifest.set(volume::CSI_HANDLE, handle);
         manifest["metadata"] = json!({
             "annotations": {"pv.kubernetes.io/provisioned-by": provisioner},
             "finalizers": [VOLUME_PROTECTION],
@@ -455,7 +450,7 @@ impl Cluster {
             "/spec/mountOptions",
             class.map(|it| it["mountOptions"].clone()),
         );
-        manifest.set("/spec/csi/driver", provisioner);
+        manifest.set(volume::CSI_DRIVER, provisioner);
         replace_source(&mut manifest, name);
         manifest
     }
@@ -470,7 +465,7 @@ impl Cluster {
         ] {
             let objects = self.store.active(kind).into_iter();
             for object in objects.filter(|it| !it.has_finalizer(finalizer)) {
-                self.store.set_finalizer(&object.key, finalizer, true);
+                self.store.add_finalizer(&object.key, finalizer);
             }
         }
         for claim in Vec::from_iter(
@@ -485,12 +480,9 @@ impl Cluster {
                     .filter(|it| protects(it, &claim.key)),
             );
             let is_held = has_foreign_finalizer(&claim)
-                || users
-                    .iter()
-                    .any(|it| it.at("/metadata/finalizers").is_array());
+                || users.iter().any(|it| it.at(meta::FINALIZERS).is_array());
             if is_held && users.is_empty() {
-                self.store
-                    .set_finalizer(&claim.key, CLAIM_PROTECTION, false);
+                self.store.remove_finalizer(&claim.key, CLAIM_PROTECTION);
             }
             if let Some(id) = self.id(&claim) {
                 self.set_stalled(Operation::FinalizeClaim(ClaimId::from_index(id)), is_held);
@@ -507,10 +499,7 @@ impl Cluster {
         let node = pod.node_id().and_then(|id| self.world.node(id));
         self.store.set(
             &key,
-            [(
-                "/spec/nodeName",
-                node.map(|it| it.spec.name.as_str()).into(),
-            )],
+            [(pod::NODE_NAME, node.map(|it| it.spec.name.as_str()).into())],
         );
         if pod.deletion_requested_at.is_some() || pod.removed {
             // The model does not know that the kubelet cannot remove the pod's directory yet.
@@ -552,7 +541,7 @@ impl Cluster {
                 let class = self.store.get(&key).and_then(|it| self.store.class_of(it));
                 self.store.set(
                     &key,
-                    class.map(|it| (PROVISIONER, it["provisioner"].clone())),
+                    class.map(|it| (claim::PROVISIONER, it["provisioner"].clone())),
                 );
             }
             self.store.record(&key, notice);

@@ -6,6 +6,7 @@
 use super::Cluster;
 use crate::controllers::foreign_claim;
 use crate::json::JsonExt;
+use crate::objects::{ClaimExt, ResourceExt};
 use crate::runtime::unprocessed;
 use crate::store::{Key, Kind, Notice, Object};
 use tsunagu_model::cluster::{Operation, PodId, VolumeId, VolumeSpec};
@@ -115,9 +116,9 @@ impl Cluster {
         })?;
         let volume = self
             .store
-            .get(&Kind::VOLUME.key("", claim.text("/spec/volumeName")));
+            .get(&Kind::VOLUME.key("", claim.volume_name().unwrap_or_default()));
         volume
-            .filter(|_| claim.text("/status/phase") == "Bound")
+            .filter(|_| claim.phase() == "Bound")
             .ok_or_else(|| "PVC is not bound".into())
     }
 

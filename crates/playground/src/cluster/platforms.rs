@@ -4,7 +4,9 @@ use super::{Cluster, convert};
 use crate::error::Result;
 use crate::json::JsonExt;
 use crate::limits;
-use crate::store::{DeleteOptions, Key, Kind, Object, class_name, labels, milli_value};
+use crate::objects::values::milli_value;
+use crate::objects::{ClaimExt, ClassExt, ResourceExt, StorageExt, VolumeExt, class, meta};
+use crate::store::{DeleteOptions, Key, Kind, Object};
 use crate::yaml::built_in;
 use regex_lite::Regex;
 use serde::Deserialize;
@@ -14,8 +16,6 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::Command;
-
-const IS_DEFAULT: &str = "/metadata/annotations/storageclass.kubernetes.io~1is-default-class";
 
 /// `platforms.yaml`, which documents the fields.
 #[derive(Deserialize)]
@@ -121,8 +121,12 @@ impl Cluster {
         }
         if let Some(default) = classes.first() {
             for Object { key, .. } in self.store.active(Kind::CLASS) {
-                self.set_field(&key, IS_DEFAULT, (*key.name == **default).then_some("true"))
-                    .expect("the annotation is valid");
+                self.set_field(
+                    &key,
+                    class::IS_DEFAULT,
+                    (*key.name == **default).then_some("true"),
+                )
+                .expect("the annotation is valid");
             }
             self.settle();
         }
@@ -145,7 +149,7 @@ impl Cluster {
         let class = convert::class(object);
         self.install_driver(class.driver.as_str());
         // The model has another driver for regional disks.
-        self.label_nodes(object.text("/provisioner"));
+        self.label_nodes(object.provisioner());
         self.withdraw_platform_class(&object.key.name);
         Command::CreateStorageClass(class)
     }
@@ -161,16 +165,16 @@ impl Cluster {
     pub(super) fn has_volume_of(&self, class: &str) -> bool {
         self.store
             .list(Kind::VOLUME)
-            .any(|it| class_name(it) == Some(class))
+            .any(|it| it.class_name() == Some(class))
     }
 
     /// Adds the StorageClasses that PVCs are waiting for. This runs after a whole command, which
     /// may have created the reader's own.
     pub(super) fn sync_platform_classes(&mut self) {
         for claim in self.store.active(Kind::CLAIM) {
-            let name = class_name(&claim).unwrap_or_default();
+            let name = claim.class_name().unwrap_or_default();
             if let Some(&class) = self.platform_classes.available.get(name)
-                && claim.at("/spec/volumeName").is_null()
+                && claim.volume_name().is_none()
                 && !self.has_volume_of(name)
                 && self.store.list(Kind::CLASS).count() < limits::OBJECTS
             {
@@ -195,8 +199,8 @@ impl Cluster {
             .added
             .iter()
             .any(|it| it == object.uid())
-            && object.at("/metadata/finalizers").is_null()
-            && manifest.at("/metadata/uid") != object.uid();
+            && object.at(meta::FINALIZERS).is_null()
+            && manifest.at(meta::UID) != object.uid();
         (!gives_way).then(|| object.clone())
     }
 
@@ -219,7 +223,7 @@ impl Cluster {
     /// Says how the real provisioner would have made a new PV differently.
     pub(super) fn note_differences(&mut self, volume: &Object) {
         let provisioner = volume.text("/metadata/annotations/pv.kubernetes.io~1provisioned-by");
-        let capacity = volume.at("/spec/capacity/storage");
+        let capacity = volume.capacity();
         let size = capacity.text("");
         if milli_value(capacity).is_some_and(|it| !it.is_multiple_of(1000 << 30))
             && PLATFORMS.rounds_up.0.is_match(provisioner)
@@ -246,7 +250,7 @@ impl Cluster {
         for node in self.store.active(Kind::NODE) {
             let mut manifest = Value::clone(&node);
             manifest.set_default(&field, node["metadata"]["labels"][source].clone());
-            let labels = labels(&manifest);
+            let labels = manifest.labels();
             if let Ok(id) = self.machine(&node.key.name)
                 && self.store.update(&node.key, manifest)
             {

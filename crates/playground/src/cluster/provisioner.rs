@@ -3,9 +3,9 @@
 //! Source: `prepareProvision` of the external-provisioner v5.
 
 use super::Cluster;
-use super::convert::{SELECTED_NODE, data_source};
 use crate::error::{nearest, suggestion};
 use crate::json::JsonExt;
+use crate::objects::{ClaimExt, ClassExt, claim};
 use crate::store::{Kind, Notice, Object};
 use crate::typos::real_names;
 use tsunagu_i18n::{Text, localized};
@@ -25,10 +25,10 @@ impl Cluster {
         let unbound = self
             .store
             .list(Kind::CLAIM)
-            .filter(|it| it.at("/spec/volumeName").is_null());
+            .filter(|it| it.volume_name().is_none());
         for claim in Vec::from_iter(unbound.cloned()) {
             let class = self.store.class_of(&claim);
-            let class = class.filter(|it| self.has_driver(it.text("/provisioner")));
+            let class = class.filter(|it| self.has_driver(it.provisioner()));
             let (Some(class), Some(id)) = (class.cloned(), self.id(&claim)) else {
                 continue;
             };
@@ -45,7 +45,7 @@ impl Cluster {
                     format!("failed to provision volume with StorageClass \"{name}\": {error}");
                 self.store.record_once(
                     &claim.key,
-                    Notice::warning(class.text("/provisioner"), "ProvisioningFailed", message),
+                    Notice::warning(class.provisioner(), "ProvisioningFailed", message),
                 );
             }
         }
@@ -53,7 +53,7 @@ impl Cluster {
 
     /// Returns whether the PV controller has found no existing PV, and has asked for a new one.
     fn is_requested(&self, id: ClaimId, claim: &Object, class: &Object) -> bool {
-        (class["volumeBindingMode"] == "Immediate" || claim.at(SELECTED_NODE).is_string())
+        (class["volumeBindingMode"] == "Immediate" || claim.at(claim::SELECTED_NODE).is_string())
             && !self
                 .world
                 .due_actions()
@@ -61,7 +61,7 @@ impl Cluster {
     }
 
     fn check_source(&self, claim: &Object, class: &Object) -> Result<(), String> {
-        let source = data_source(claim);
+        let source = claim.data_source();
         if source.is_null() {
             return Ok(());
         }
@@ -86,9 +86,9 @@ impl Cluster {
 
     fn rejected_parameter<'c>(&self, class: &'c Object) -> Option<&'c str> {
         let unknown = class
-            .fields("/parameters")
+            .parameters()
             .find_map(|it| unknown_reserved_name(it.0));
-        unknown.filter(|_| self.has_csi_driver(class.text("/provisioner")))
+        unknown.filter(|_| self.has_csi_driver(class.provisioner()))
     }
 
     fn check_parameters(&self, class: &Object) -> Result<(), String> {

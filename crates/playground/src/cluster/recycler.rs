@@ -3,8 +3,9 @@
 //! Source: Kubernetes v1.34 `recycleVolumeOperation` in `pkg/controller/volume/persistentvolume`.
 
 use super::Cluster;
-use super::mirror::{BOUND_BY_CONTROLLER, protects};
+use super::mirror::protects;
 use crate::json::JsonExt;
+use crate::objects::{PodExt, VolumeExt, claim, meta, volume};
 use crate::runtime::check_nfs;
 use crate::store::{Kind, Notice, Object};
 use serde_json::Value;
@@ -27,8 +28,8 @@ impl Cluster {
     pub(super) fn sync_recycling(&mut self) {
         for volume in self.store.active(Kind::VOLUME) {
             if volume.at(POLICY) == "Recycle"
-                && volume.at("/status/phase") == "Released"
-                && volume.at("/spec/claimRef/uid").is_string()
+                && volume.at(meta::PHASE) == "Released"
+                && volume.claim_uid().is_some()
                 && let Some(id) = self.id(&volume).map(VolumeId::from_index)
                 && !self.is_recycling_blocked(&volume)
             {
@@ -60,8 +61,8 @@ impl Cluster {
             self.store.set(
                 key,
                 [
-                    ("/status/phase", "Failed".into()),
-                    ("/status/message", message.into()),
+                    (meta::PHASE, "Failed".into()),
+                    (meta::MESSAGE, message.into()),
                 ],
             );
             self.store
@@ -80,15 +81,15 @@ impl Cluster {
             Notice::normal(SOURCE, "VolumeRecycled", "Volume recycled"),
         );
         // A PV that its author has reserved for a PVC stays reserved.
-        let uid_only = volume.at(BOUND_BY_CONTROLLER).is_null();
+        let uid_only = volume.at(claim::BOUND_BY_CONTROLLER).is_null();
         let field = if uid_only {
-            "/spec/claimRef/uid"
+            volume::CLAIM_UID
         } else {
-            "/spec/claimRef"
+            volume::CLAIM_REF
         };
         self.store.set(
             key,
-            [field, BOUND_BY_CONTROLLER].map(|it| (it, Value::Null)),
+            [field, claim::BOUND_BY_CONTROLLER].map(|it| (it, Value::Null)),
         );
         self.notify(&Command::ClearClaimRef {
             volume: id,

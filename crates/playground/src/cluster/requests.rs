@@ -5,8 +5,9 @@ use super::{Cluster, WATCHED_CHANGES, admission, convert};
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::limits::OBJECTS;
+use crate::objects::{ClaimExt, NodeExt, ResourceExt, VolumeExt, WorkloadExt, meta};
 use crate::runtime::Source;
-use crate::store::{Change, DeleteOptions, Key, Kind, OWNERS, Object, Verb, labels};
+use crate::store::{Change, DeleteOptions, Key, Kind, Object, Verb};
 use serde_json::Value;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{
@@ -106,18 +107,16 @@ impl Cluster {
             self.set_stalled(Operation::Detach(id), false);
         }
         let command = match (
-            object.text("/spec/claimRef/uid"),
+            object.claim_uid().unwrap_or_default(),
             self.referenced_claim(object),
         ) {
             ("", _) => Command::CreateVolume(spec),
             (_, None) => Command::CreateReleasedVolume(spec),
             // A Lost PVC takes its PV back by itself.
-            (_, Some(claim)) if claim.text("/status/phase") == "Lost" => {
-                Command::CreateVolume(VolumeSpec {
-                    claim_ref: None,
-                    ..spec
-                })
-            }
+            (_, Some(claim)) if claim.phase() == "Lost" => Command::CreateVolume(VolumeSpec {
+                claim_ref: None,
+                ..spec
+            }),
             _ => Command::CreateVolume(spec),
         };
         self.execute(key, &command)
@@ -127,7 +126,7 @@ impl Cluster {
     fn referenced_claim(&self, volume: &Value) -> Option<&Object> {
         self.store
             .list(Kind::CLAIM)
-            .find(|it| it.uid() == volume.text("/spec/claimRef/uid"))
+            .find(|it| it.uid() == volume.claim_uid().unwrap_or_default())
     }
 
     /// Replaces an object, and returns whether that changed it.
@@ -159,14 +158,14 @@ impl Cluster {
                 self.volume_changes(VolumeId::from_index(id), convert::volume(&new), &old, &new)?
             }
             (Kind::NODE, Some(id)) => {
-                let cordon = if new.at("/spec/unschedulable") == true {
+                let cordon = if new.is_cordoned() {
                     Command::Cordon
                 } else {
                     Command::Uncordon
                 };
                 vec![
                     cordon(NodeId::from_index(id)),
-                    Command::SetNodeLabels(NodeId::from_index(id), labels(&new)),
+                    Command::SetNodeLabels(NodeId::from_index(id), new.labels()),
                 ]
             }
             _ => Vec::new(),
@@ -220,11 +219,11 @@ impl Cluster {
         old: &Object,
         new: &Object,
     ) -> Result<Vec<Command>> {
-        if old.at("/spec/nodeAffinity") != new.at("/spec/nodeAffinity") {
+        if old.node_affinity() != new.node_affinity() {
             return Err(new.key.not_simulated("spec.nodeAffinity"));
         }
-        let claim_ref = new.at("/spec/claimRef");
-        let is_same = |field| claim_ref[field] == old.at("/spec/claimRef")[field];
+        let claim_ref = new.claim_ref();
+        let is_same = |field| claim_ref[field] == old.claim_ref()[field];
         let has_no_stale_uid = claim_ref.text("/uid").is_empty()
             || self
                 .referenced_claim(new)
@@ -232,8 +231,8 @@ impl Cluster {
         // A Lost PVC takes its PV back by itself.
         let is_own_lost_claim = |claim: &Object| {
             has_no_stale_uid
-                && claim.text("/status/phase") == "Lost"
-                && claim.text("/spec/volumeName") == &*new.key.name
+                && claim.phase() == "Lost"
+                && claim.volume_name().unwrap_or_default() == &*new.key.name
         };
         let rebinding = match spec.claim_ref.clone() {
             _ if ["namespace", "name", "uid"].into_iter().all(is_same) => None,
@@ -287,11 +286,11 @@ impl Cluster {
         let workloads = kinds.into_iter().flat_map(|it| self.store.list(it));
         let (mut pods, mut claims) = (0, 0);
         for workload in workloads {
-            let replicas = workload.count("/spec/replicas").min(u32::MAX.into());
+            let replicas = workload.replicas().min(u32::MAX.into());
             let is_counted_above =
                 workload.key.kind == Kind::REPLICA_SET && workload.controller().is_some();
             pods += if is_counted_above { 0 } else { replicas };
-            claims += replicas * workload.items("/spec/volumeClaimTemplates").len() as u64;
+            claims += replicas * workload.claim_templates().len() as u64;
         }
         let mut counts = [(Kind::POD, pods), (Kind::CLAIM, claims)].into_iter();
         counts
@@ -351,11 +350,11 @@ impl Cluster {
         match (object.key.kind, self.live_id(object)) {
             (Kind::POD, Some(id)) => {
                 let id = PodId::from_index(id);
-                if old.is_some() && is_changed("/metadata/labels") {
-                    self.notify(&Command::SetPodLabels(id, labels(object)));
+                if old.is_some() && is_changed(meta::LABELS) {
+                    self.notify(&Command::SetPodLabels(id, object.labels()));
                 }
                 // This includes a pod that was taken over from a figure.
-                if is_changed(OWNERS) {
+                if is_changed(meta::OWNER_REFERENCES) {
                     self.world
                         .set_external_workload(id, convert::workload(object, &self.store));
                 }

@@ -4,16 +4,17 @@
 
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
+use crate::objects::{ServiceExt, service};
 use crate::seeds::{address, allocate};
-use crate::store::validate::{HEALTH_PORT, items_mut, needs_health_port};
+use crate::store::validate::items_mut;
 use crate::store::{Kind, Object, Store};
 use serde_json::{Value, json};
 
-const ADDRESS: &str = "/spec/clusterIP";
+const ADDRESS: &str = service::CLUSTER_IP;
 
 /// Returns the manifest of any object, with what it lacks if it is a Service.
 pub(super) fn with_addresses(store: &Store, object: &Object) -> Result<Value> {
-    let (mut manifest, key, kind) = (Value::clone(object), &object.key, object.text("/spec/type"));
+    let (mut manifest, key, kind) = (Value::clone(object), &object.key, object.service_type());
     if key.kind != Kind::SERVICE || kind == "ExternalName" {
         return Ok(manifest);
     }
@@ -38,23 +39,25 @@ pub(super) fn with_addresses(store: &Store, object: &Object) -> Result<Value> {
             |it| is_taken(ADDRESS, it),
         ),
     );
-    manifest.set_default("/spec/clusterIPs", [manifest.at(ADDRESS).clone()]);
+    manifest.set_default(service::CLUSTER_IPS, [manifest.at(ADDRESS).clone()]);
     let external = allocate(
         &owner,
         |it| format!("203.0.113.{}", 1 + it % 250),
         |it| is_taken("/status/loadBalancer/ingress/0/ip", it),
     );
     match kind {
-        "LoadBalancer" => {
-            manifest.set_default("/status/loadBalancer/ingress", json!([{"ip": external}]))
-        }
-        _ => manifest.set("/status/loadBalancer/ingress", Value::Null),
+        "LoadBalancer" => manifest.set_default(service::INGRESS, json!([{"ip": external}])),
+        _ => manifest.set(service::INGRESS, Value::Null),
     }
     if kind == "ClusterIP" {
         return Ok(manifest);
     }
     let mut taken = Vec::from_iter(others.clone().flat_map(node_ports));
-    taken.extend(others.chain([object]).map(|it| it.count(HEALTH_PORT)));
+    taken.extend(
+        others
+            .chain([object])
+            .map(|it| it.count(service::HEALTH_PORT)),
+    );
     if let Some((index, port)) = node_ports(object)
         .enumerate()
         .find(|(_, it)| *it > 0 && taken.contains(it))
@@ -73,18 +76,18 @@ pub(super) fn with_addresses(store: &Store, object: &Object) -> Result<Value> {
         }
         Ok(())
     };
-    for port in items_mut(&mut manifest, "/spec/ports") {
+    for port in items_mut(&mut manifest, service::PORTS) {
         fill(port, "/nodePort")?;
     }
-    if needs_health_port(object) {
-        fill(&mut manifest, HEALTH_PORT)?;
+    if object.needs_health_port() {
+        fill(&mut manifest, service::HEALTH_PORT)?;
     }
     Ok(manifest)
 }
 
 fn node_ports(service: &Object) -> impl Iterator<Item = u64> {
     service
-        .items("/spec/ports")
+        .service_ports()
         .iter()
         .map(|it| it.count("/nodePort"))
 }

@@ -4,9 +4,9 @@
 //! Source: external-snapshotter v8, and `getSnapshotSource` of the external-provisioner.
 
 use super::Cluster;
-use super::convert::data_source;
 use crate::json::JsonExt;
-use crate::runtime::bytes;
+use crate::objects::values::bytes;
+use crate::objects::{ClaimExt, meta, volume};
 use crate::store::{DeleteOptions, Key, Kind, Notice, Object};
 use serde_json::{Value, json};
 use tsunagu_model::cluster::{ClaimId, Quantity, VolumeId};
@@ -44,7 +44,7 @@ impl Cluster {
                 );
                 json!({"readyToUse": false, "error": {"message": message}})
             });
-            self.store.set(&snapshot.key, [("/status", status)]);
+            self.store.set(&snapshot.key, [(meta::STATUS, status)]);
         }
         for content in Vec::from_iter(self.store.list(Kind::SNAPSHOT_CONTENT).cloned()) {
             let uid = content.text("/spec/volumeSnapshotRef/uid");
@@ -99,7 +99,7 @@ impl Cluster {
             &content.key,
             [
                 ("/spec/volumeSnapshotRef/uid", snapshot.uid().into()),
-                ("/status", status),
+                (meta::STATUS, status),
             ],
         );
         let message = format!("Snapshot {namespace}/{name} is ready to use.");
@@ -125,13 +125,13 @@ impl Cluster {
             .ok_or_else(|| failed(format!("persistentvolumeclaim \"{name}\" not found")))?;
         let volume = self
             .store
-            .get(&Kind::VOLUME.key("", claim.text("/spec/volumeName")));
+            .get(&Kind::VOLUME.key("", claim.volume_name().unwrap_or_default()));
         let volume = volume.cloned().ok_or_else(|| {
             failed(format!(
                 "the PVC {name} is not yet bound to a PV, will not attempt to take a snapshot"
             ))
         })?;
-        let driver = volume.at("/spec/csi/driver");
+        let driver = volume.at(volume::CSI_DRIVER);
         if driver.is_null() {
             return Err(failed(format!(
                 "cannot find CSI PersistentVolumeSource for volume {}",
@@ -188,7 +188,7 @@ impl Cluster {
                 "spec": {
                     "deletionPolicy": class["deletionPolicy"],
                     "driver": driver,
-                    "source": {"volumeHandle": volume.at("/spec/csi/volumeHandle")},
+                    "source": {"volumeHandle": volume.at(volume::CSI_HANDLE)},
                     "volumeSnapshotClassName": &*class.key.name,
                     "volumeSnapshotRef": {
                         "kind": Kind::SNAPSHOT.name(),
@@ -203,7 +203,7 @@ impl Cluster {
 
     /// Returns the VolumeSnapshotContent that a PVC is restored from.
     fn restored_content(&self, claim: &Object) -> Result<&Object, String> {
-        let name = data_source(claim).text("/name");
+        let name = claim.data_source().text("/name");
         let snapshot = self.store.get(&claim.key.sibling(Kind::SNAPSHOT, name));
         let snapshot = snapshot.ok_or(format!(
             "error getting snapshot {name} from api server: \
@@ -216,13 +216,13 @@ impl Cluster {
 
     pub(super) fn check_restore(&self, claim: &Object, class: &Object) -> Result<(), String> {
         // The model checks a clone otherwise.
-        if data_source(claim)["kind"] != "VolumeSnapshot" {
+        if claim.data_source()["kind"] != "VolumeSnapshot" {
             return self
                 .cloned_volume(claim)
                 .map_or(Ok(()), |it| self.check_zone(it));
         }
         let content = self.restored_content(claim)?;
-        let name = data_source(claim).text("/name");
+        let name = claim.data_source().text("/name");
         let requested = Quantity::parse(claim.text("/spec/resources/requests/storage"))
             .map_or(0, |it| bytes(&it));
         let size = content.count("/status/restoreSize");
@@ -244,7 +244,7 @@ impl Cluster {
 
     /// Returns the files with which the volume of a PVC is provisioned, if it has a data source.
     pub(super) fn initial_contents(&self, claim: &Object) -> Option<Inode> {
-        let source = data_source(claim);
+        let source = claim.data_source();
         if source["kind"] == "VolumeSnapshot" {
             return self
                 .runtime
@@ -261,7 +261,7 @@ impl Cluster {
 
     /// Returns the volume of the PVC that another one is cloned from.
     fn cloned_volume(&self, claim: &Object) -> Option<VolumeId> {
-        let name = data_source(claim).get("name")?.text("");
+        let name = claim.data_source().get("name")?.text("");
         let original = self.store.get(&claim.key.sibling(Kind::CLAIM, name))?;
         self.world
             .claim(ClaimId::from_index(self.id(original)?))?

@@ -3,8 +3,10 @@
 use crate::error::{Error, Result};
 use crate::json::{JsonExt, non_empty};
 use crate::notes::Notes;
+use crate::objects::selector::selects;
+use crate::objects::{ResourceExt, WorkloadExt, meta};
 use crate::seeds::{hash, seed, suffix};
-use crate::store::{DeleteOptions, Key, Kind, Notice, OWNERS, Object, Store, selects};
+use crate::store::{DeleteOptions, Key, Kind, Notice, Object, Store};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Deref;
@@ -111,8 +113,8 @@ impl<'a> Api<'a> {
         mut manifest: Value,
     ) -> Creation {
         let prefix = name.is_empty().then(|| format!("{}-", owner.key.name));
-        manifest.set("/metadata/generateName", prefix);
-        manifest.set(OWNERS, owner.as_owner());
+        manifest.set(meta::GENERATE_NAME, prefix);
+        manifest.set(meta::OWNER_REFERENCES, owner.as_owner());
         self.create(&owner.key, &owner.key.sibling(kind, name), manifest)
     }
 
@@ -185,7 +187,7 @@ impl<'a> Api<'a> {
 
     /// Replaces the status, in which null stands for an omitted field.
     pub(super) fn set_status(&mut self, key: &Key, status: Value) {
-        self.store.set(key, [("/status", without_nulls(status))]);
+        self.store.set(key, [(meta::STATUS, without_nulls(status))]);
     }
 
     /// Replaces or removes the controller of an object. Its other owners stay.
@@ -203,14 +205,15 @@ impl<'a> Api<'a> {
         is_replaced: impl Fn(&Value) -> bool,
         controller: Option<&Object>,
     ) {
-        let mut owners = object.items(OWNERS).to_vec();
+        let mut owners = object.owner_references().to_vec();
         owners.retain(|it| !is_replaced(it));
         owners.extend(controller.map(|it| it.as_owner()[0].take()));
-        self.store.set(&object.key, [(OWNERS, non_empty(owners))]);
+        self.store
+            .set(&object.key, [(meta::OWNER_REFERENCES, non_empty(owners))]);
     }
 
     pub(super) fn remove_finalizer(&mut self, key: &Key, name: &str) {
-        self.store.set_finalizer(key, name, false);
+        self.store.remove_finalizer(key, name);
     }
 
     pub(super) fn delete(&mut self, key: &Key) {
@@ -249,7 +252,7 @@ impl<'a> Api<'a> {
 
     /// Returns whether a pod has been ready for the `minReadySeconds` of its controller.
     pub(super) fn is_available(&mut self, pod: &Object, owner: &Object) -> bool {
-        let delay = owner.count("/spec/minReadySeconds");
+        let delay = owner.min_ready_seconds();
         let since = || pod.condition("Ready").time("/lastTransitionTime");
         pod.is_ready() && (delay == 0 || self.has_passed(since(), delay))
     }
@@ -257,7 +260,7 @@ impl<'a> Api<'a> {
     /// Returns the hash that names the pod template of a workload. As after a real collision, it is
     /// a new one if a ReplicaSet that no longer fits its Deployment has the usual name.
     pub(super) fn template_hash(&mut self, workload: &Object) -> String {
-        let (key, template) = (&workload.key, workload.at("/spec/template"));
+        let (key, template) = (&workload.key, workload.template());
         let known = Rc::make_mut(&mut self.memory.templates)
             .entry(key.clone())
             .or_default();
@@ -276,7 +279,7 @@ impl<'a> Api<'a> {
 
     /// Deletes the oldest of a workload's unused revisions, down to its `revisionHistoryLimit`.
     pub(super) fn trim_history(&mut self, workload: &Object, mut unused: Vec<Object>) {
-        unused.sort_by_key(Object::revision);
+        unused.sort_by_key(|old| old.revision());
         for old in unused
             .iter()
             .rev()
@@ -296,7 +299,7 @@ impl<'a> Api<'a> {
         kind: Kind,
         is_member: impl Fn(&Object) -> bool,
     ) -> Vec<Object> {
-        let (uid, selector) = (owner.uid(), owner.at("/spec/selector"));
+        let (uid, selector) = (owner.uid(), owner.selector());
         let is_candidate = |it: &&Object| {
             it.key.namespace == owner.key.namespace
                 && it

@@ -4,6 +4,7 @@
 
 use super::api::Api;
 use crate::json::{JsonExt, non_empty};
+use crate::objects::{ResourceExt, meta};
 use crate::runtime::to_unix;
 use crate::schedule::Schedule;
 use crate::store::{Kind, Notice, Object};
@@ -16,7 +17,7 @@ const SCHEDULED_AT: &str = "/metadata/annotations/batch.kubernetes.io~1cronjob-s
 /// Returns the manifest of a Job of a CronJob, without its owner.
 pub(crate) fn job_of(cron_job: &Object) -> Value {
     let mut job = json!({});
-    for field in ["/metadata/annotations", "/metadata/labels", "/spec"] {
+    for field in [meta::ANNOTATIONS, meta::LABELS, meta::SPEC] {
         job.set(field, cron_job.at("/spec/jobTemplate").at(field).clone());
     }
     job
@@ -113,7 +114,7 @@ fn due_time(api: &mut Api<'_>, cron_job: &Object) -> Option<Millis> {
     api.memory.next_cron_job = next.into_iter().chain(api.memory.next_cron_job).min();
     let time = schedule.latest(api.now)?;
     let deadline = cron_job.at("/spec/startingDeadlineSeconds").as_u64();
-    let is_due = time > cron_job.time("/metadata/creationTimestamp")
+    let is_due = time > cron_job.created_at()
         && time > cron_job.time("/status/lastScheduleTime")
         && deadline.is_none_or(|seconds| (api.now - time).0 / 1000 < seconds);
     is_due.then_some(time)

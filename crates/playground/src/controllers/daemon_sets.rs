@@ -4,7 +4,9 @@
 
 use super::api::Api;
 use crate::json::JsonExt;
-use crate::store::{Kind, Object, REVISION_HASH, selects};
+use crate::objects::selector::selects;
+use crate::objects::{NodeExt, PodExt, PodSpecExt, ResourceExt, WorkloadExt, meta, pod, workload};
+use crate::store::{Kind, Object};
 use serde_json::{Value, json};
 use tsunagu_model::cluster::Taint;
 
@@ -15,7 +17,7 @@ const TERMS: &str =
 /// it.
 fn fits(pod: &Value, node: &Object, effects: &[&str]) -> bool {
     let is_tolerated = |taint: &Value| {
-        pod.items("/spec/tolerations").iter().any(|it| {
+        pod.spec().tolerations().iter().any(|it| {
             ["/key", "/effect"]
                 .iter()
                 .all(|field| ["", taint.text(field)].contains(&it.text(field)))
@@ -26,23 +28,23 @@ fn fits(pod: &Value, node: &Object, effects: &[&str]) -> bool {
     let matches = |term: &Value| {
         selects(term, node) && selects(&json!({"matchExpressions": term["matchFields"]}), &fields)
     };
-    let mut taints = node.items("/spec/taints").iter();
+    let mut taints = node.taints().iter();
     taints.all(|it| !effects.contains(&it.text("/effect")) || is_tolerated(it))
-        && ["", &node.key.name].contains(&pod.text("/spec/nodeName"))
-        && selects(&json!({"matchLabels": pod.at("/spec/nodeSelector")}), node)
+        && ["", &node.key.name].contains(&pod.node_name().unwrap_or_default())
+        && selects(&json!({"matchLabels": pod.spec().node_selector()}), node)
         && (pod.at(TERMS).is_null() || pod.items(TERMS).iter().any(matches))
 }
 
 /// Returns the node for which a pod was created.
 fn node_of(pod: &Object) -> &str {
-    let assigned = pod.at("/spec/nodeName").as_str();
+    let assigned = pod.node_name();
     assigned.unwrap_or(pod.at(TERMS).text("/0/matchFields/0/values/0"))
 }
 
 /// Returns the pod template with what the controller and the admission add to it.
 fn daemon_template(api: &mut Api<'_>, set: &Object) -> Value {
-    let mut pod = set.at("/spec/template").clone();
-    pod.set(REVISION_HASH, api.template_hash(set));
+    let mut pod = set.template().clone();
+    pod.set(workload::REVISION_HASH, api.template_hash(set));
     let added = [
         (Taint::NOT_READY, "NoExecute"),
         (Taint::UNREACHABLE, "NoExecute"),
@@ -51,8 +53,8 @@ fn daemon_template(api: &mut Api<'_>, set: &Object) -> Value {
     let added =
         added.map(|(key, effect)| json!({"key": key, "operator": "Exists", "effect": effect}));
     pod.set(
-        "/spec/tolerations",
-        [pod.items("/spec/tolerations"), &added].concat(),
+        pod::TOLERATIONS,
+        [pod.spec().tolerations(), &added].concat(),
     );
     api.apply_runtime_class(&mut pod["spec"]);
     pod
@@ -61,7 +63,8 @@ fn daemon_template(api: &mut Api<'_>, set: &Object) -> Value {
 pub(super) fn sync(api: &mut Api<'_>, set: &Object) {
     let template = daemon_template(api, set);
     let pods = api.adopt_and_release(set, Kind::POD, |_| true);
-    let is_current = |pod: &&Object| pod.at(REVISION_HASH) == template.at(REVISION_HASH);
+    let is_current =
+        |pod: &&Object| pod.at(workload::REVISION_HASH) == template.at(workload::REVISION_HASH);
     let is_available = |pod: &&Object| pod.is_ready();
     let (mut desired, mut scheduled) = (0, Vec::new());
     let mut unwanted = Vec::from_iter(&pods);
@@ -85,7 +88,7 @@ pub(super) fn sync(api: &mut Api<'_>, set: &Object) {
     }
     let count = |test: &dyn Fn(&&Object) -> bool| scheduled.iter().copied().filter(test).count();
     let available = count(&is_available);
-    if set.text("/spec/updateStrategy/type") == "RollingUpdate" {
+    if set.update_strategy() == "RollingUpdate" {
         let outdated = scheduled.iter().copied().filter(|it| !is_current(it));
         let (up, down): (Vec<_>, Vec<_>) = outdated.partition(is_available);
         unwanted.extend(down);
@@ -100,7 +103,7 @@ pub(super) fn sync(api: &mut Api<'_>, set: &Object) {
         "numberAvailable": available,
         "numberMisscheduled": pods.len() - scheduled.len(),
         "numberReady": available,
-        "observedGeneration": set.at("/metadata/generation"),
+        "observedGeneration": set.at(meta::GENERATION),
         "updatedNumberScheduled": count(&is_current),
     });
     api.set_status(&set.key, status);

@@ -4,20 +4,21 @@
 
 use super::api::Api;
 use crate::json::{JsonExt, non_zero};
-use crate::store::validate::LAST_APPLIED;
-use crate::store::{Kind, Object, REVISION, TEMPLATE_HASH, int_or_percent};
+use crate::objects::values::int_or_percent;
+use crate::objects::{PodExt, ResourceExt, WorkloadExt, meta, workload};
+use crate::store::{Kind, Object};
 use serde_json::{Value, json};
 use std::cmp::{Ordering, Reverse};
 use tsunagu_printer::yaml::timestamp;
 
-const REPLICAS: &str = "/spec/replicas";
 const AVAILABLE: &str = "/status/availableReplicas";
 /// The `replicas` of the Deployment when it last scaled a ReplicaSet.
 const DESIRED: &str = "/metadata/annotations/deployment.kubernetes.io~1desired-replicas";
 /// The same plus `maxSurge`.
 const MAX: &str = "/metadata/annotations/deployment.kubernetes.io~1max-replicas";
 /// The annotations that are not copied between a Deployment and its ReplicaSets.
-pub(crate) const OWN_ANNOTATIONS: [&str; 4] = [LAST_APPLIED, REVISION, DESIRED, MAX];
+pub(crate) const OWN_ANNOTATIONS: [&str; 4] =
+    [meta::LAST_APPLIED, workload::REVISION, DESIRED, MAX];
 const COMPLETE: &str = "NewReplicaSetAvailable";
 const TIMED_OUT: &str = "ProgressDeadlineExceeded";
 const PAUSED: &str = "DeploymentPaused";
@@ -66,10 +67,12 @@ pub(crate) fn create_replica_set(
 impl<'a, 'b> Rollout<'a, 'b> {
     fn new(api: &'a mut Api<'b>, deployment: &'a Object) -> Rollout<'a, 'b> {
         let mut old = api.adopt_and_release(deployment, Kind::REPLICA_SET, |_| true);
-        old.sort_by_cached_key(|it| (it.time("/metadata/creationTimestamp"), it.revision()));
-        let template = deployment.pod_template();
-        let new = old.iter().rposition(|it| it.pod_template() == template);
-        let desired = deployment.count(REPLICAS);
+        old.sort_by_cached_key(|it| (it.created_at(), it.revision()));
+        let template = deployment.template_without_hash();
+        let new = old
+            .iter()
+            .rposition(|it| it.template_without_hash() == template);
+        let desired = deployment.count(workload::REPLICAS);
         let limits = deployment.at("/spec/strategy/rollingUpdate");
         let max_surge = u64::from(int_or_percent(&limits["maxSurge"]).round_up(desired as u32));
         // Rounding must not make both limits zero.
@@ -90,7 +93,7 @@ impl<'a, 'b> Rollout<'a, 'b> {
     }
 
     fn is_paused(&self) -> bool {
-        self.deployment.at("/spec/paused") == true
+        self.deployment.is_paused()
     }
 
     fn is_rolling(&self) -> bool {
@@ -103,7 +106,7 @@ impl<'a, 'b> Rollout<'a, 'b> {
 
     fn active(&self) -> Vec<Object> {
         self.sets()
-            .filter(|it| it.count(REPLICAS) > 0)
+            .filter(|it| it.count(workload::REPLICAS) > 0)
             .cloned()
             .collect()
     }
@@ -122,21 +125,22 @@ impl<'a, 'b> Rollout<'a, 'b> {
         let next = self
             .old
             .iter()
-            .map(Object::revision)
+            .map(|old| old.revision())
             .max()
             .unwrap_or(0)
             .saturating_add(1);
         let revision = next.max(new.revision()).to_string();
         let mut patch = json!({
-            "metadata": {"annotations": self.deployment.at("/metadata/annotations")},
+            "metadata": {"annotations": self.deployment.at(meta::ANNOTATIONS)},
             "spec": {"minReadySeconds": self.deployment.at("/spec/minReadySeconds")},
         });
         for own in OWN_ANNOTATIONS {
             patch.set(own, Value::Null);
         }
-        patch.set(REVISION, &*revision);
+        patch.set(workload::REVISION, &*revision);
         self.new = Some(self.api.patch(new, &patch));
-        self.api.set(&self.deployment.key, REVISION, revision);
+        self.api
+            .set(&self.deployment.key, workload::REVISION, revision);
     }
 
     /// Scales the new ReplicaSet, after creating it if need be.
@@ -144,11 +148,11 @@ impl<'a, 'b> Rollout<'a, 'b> {
         let deployment = self.deployment;
         if self.new.is_none() {
             let hash = self.api.template_hash(deployment);
-            let mut template = deployment.pod_template();
-            template.set(TEMPLATE_HASH, &*hash);
+            let mut template = deployment.template_without_hash();
+            template.set(workload::TEMPLATE_HASH, &*hash);
             let mut manifest = json!({
-                "metadata": {"labels": template.at("/metadata/labels")},
-                "spec": {"replicas": 0, "selector": deployment.at("/spec/selector"), "template": template},
+                "metadata": {"labels": template.at(meta::LABELS)},
+                "spec": {"replicas": 0, "selector": deployment.selector(), "template": template},
             });
             manifest.set("/spec/selector/matchLabels/pod-template-hash", &*hash);
             let name = format!("{}-{hash}", deployment.key.name);
@@ -176,7 +180,7 @@ impl<'a, 'b> Rollout<'a, 'b> {
         {
             *own = scaled;
         }
-        let (name, before) = (&set.key.name, set.count(REPLICAS));
+        let (name, before) = (&set.key.name, set.count(workload::REPLICAS));
         let direction = match replicas.cmp(&before) {
             Ordering::Equal => return,
             Ordering::Greater => "up",
@@ -192,31 +196,34 @@ impl<'a, 'b> Rollout<'a, 'b> {
         for set in self.old.clone() {
             let taken = spare(&set).min(count);
             if taken > 0 {
-                self.scale(&set, set.count(REPLICAS) - taken);
+                self.scale(&set, set.count(workload::REPLICAS) - taken);
                 count -= taken;
             }
         }
     }
 
     fn roll(&mut self) {
-        let before = self.of_new(REPLICAS);
-        let room = (self.desired + self.max_surge).saturating_sub(self.total(REPLICAS));
+        let before = self.of_new(workload::REPLICAS);
+        let room = (self.desired + self.max_surge).saturating_sub(self.total(workload::REPLICAS));
         self.scale_new(self.desired.min(before + room));
         let needed = self.desired - self.max_unavailable;
         let starting = before.saturating_sub(self.of_new(AVAILABLE));
-        let surplus = self.total(REPLICAS).saturating_sub(needed + starting);
-        if self.new.is_some() && self.of_new(REPLICAS) == before && surplus > 0 {
+        let surplus = self
+            .total(workload::REPLICAS)
+            .saturating_sub(needed + starting);
+        if self.new.is_some() && self.of_new(workload::REPLICAS) == before && surplus > 0 {
             self.shrink_old(surplus, |it| {
-                it.count(REPLICAS).saturating_sub(it.count(AVAILABLE))
+                it.count(workload::REPLICAS)
+                    .saturating_sub(it.count(AVAILABLE))
             });
             self.shrink_old(self.total(AVAILABLE).saturating_sub(needed), |it| {
-                it.count(REPLICAS)
+                it.count(workload::REPLICAS)
             });
         }
     }
 
     fn recreate(&mut self) {
-        self.shrink_old(u64::MAX, |it| it.count(REPLICAS));
+        self.shrink_old(u64::MAX, |it| it.count(workload::REPLICAS));
         let pods = |set| self.api.dependents(Kind::POD, set);
         if self.old.iter().flat_map(pods).all(|it| it.is_finished()) {
             self.scale_new(self.desired);
@@ -228,14 +235,14 @@ impl<'a, 'b> Rollout<'a, 'b> {
         let active = self.active();
         let is_saturated = self.new.as_ref().is_some_and(|new| {
             new.text(DESIRED) == self.desired.to_string()
-                && [REPLICAS, AVAILABLE].map(|it| new.count(it)) == [self.desired; 2]
+                && [workload::REPLICAS, AVAILABLE].map(|it| new.count(it)) == [self.desired; 2]
         });
         if active.len() <= 1 {
             if let Some(set) = active.first().or(self.sets().last()).cloned() {
                 self.scale(&set, self.desired);
             }
         } else if is_saturated {
-            self.shrink_old(u64::MAX, |it| it.count(REPLICAS));
+            self.shrink_old(u64::MAX, |it| it.count(workload::REPLICAS));
         } else if self.is_rolling() {
             self.scale_in_proportion(active);
         }
@@ -249,15 +256,15 @@ impl<'a, 'b> Rollout<'a, 'b> {
         } else {
             self.desired + self.max_surge
         };
-        let total = self.total(REPLICAS);
+        let total = self.total(workload::REPLICAS);
         let mut remaining = allowed as i64 - total as i64;
         if allowed > total {
             sets.reverse();
         }
-        sets.sort_by_key(|it| Reverse(it.count(REPLICAS)));
+        sets.sort_by_key(|it| Reverse(it.count(workload::REPLICAS)));
         let mut sizes = Vec::new();
         for set in &sets {
-            let size = set.count(REPLICAS) as i64;
+            let size = set.count(workload::REPLICAS) as i64;
             let before = set.text(MAX).parse().unwrap_or(total).max(1);
             let share = (size as f64 * allowed as f64 / before as f64).round() as i64 - size;
             let change = match remaining {
@@ -283,10 +290,10 @@ impl<'a, 'b> Rollout<'a, 'b> {
         );
         let mut status = json!({
             "availableReplicas": non_zero(available),
-            "observedGeneration": deployment.at("/metadata/generation"),
+            "observedGeneration": deployment.at(meta::GENERATION),
             "readyReplicas": non_zero(self.total("/status/readyReplicas")),
             "replicas": non_zero(replicas),
-            "unavailableReplicas": non_zero(self.total(REPLICAS).saturating_sub(available)),
+            "unavailableReplicas": non_zero(self.total(workload::REPLICAS).saturating_sub(available)),
             "updatedReplicas": non_zero(updated),
         });
         let (holds, reason, verb) = match available + self.max_unavailable >= self.desired {
@@ -300,14 +307,11 @@ impl<'a, 'b> Rollout<'a, 'b> {
             self.progress(&status, is_complete),
         ];
         let conditions = conditions.map(|it| deployment.with_transition_time(it, self.api.now));
-        let failure = self
-            .sets()
-            .flat_map(|it| it.items("/status/conditions"))
-            .last();
+        let failure = self.sets().flat_map(|it| it.conditions()).last();
         status["conditions"] = conditions.iter().chain(failure).cloned().collect();
         self.api.set_status(&deployment.key, status);
         if is_complete || self.is_paused() {
-            self.old.retain(|it| it.count(REPLICAS) == 0);
+            self.old.retain(|it| it.count(workload::REPLICAS) == 0);
             self.api.trim_history(deployment, self.old.clone());
         }
     }

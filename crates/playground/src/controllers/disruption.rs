@@ -4,12 +4,15 @@
 
 use super::api::Api;
 use crate::json::JsonExt;
-use crate::store::{Kind, Object, Store, int_or_percent, selects};
+use crate::objects::selector::selects;
+use crate::objects::values::int_or_percent;
+use crate::objects::{ResourceExt, WorkloadExt, meta, workload};
+use crate::store::{Kind, Object, Store};
 use serde_json::json;
 use std::collections::BTreeMap;
 
 pub(super) fn sync(api: &mut Api<'_>, budget: &Object) {
-    let selector = budget.at("/spec/selector");
+    let selector = budget.selector();
     let pods = Vec::from_iter(api.list(Kind::POD).filter(|it| {
         it.key.namespace == budget.key.namespace && selector.is_object() && selects(selector, it)
     }));
@@ -42,7 +45,7 @@ pub(super) fn sync(api: &mut Api<'_>, budget: &Object) {
                        result, the status of the PDB cannot be calculated correctly";
         api.warn(&budget.key, "UnmanagedPods", message);
     } else if pods.is_empty()
-        && budget.at("/status/observedGeneration") != budget.at("/metadata/generation")
+        && budget.at("/status/observedGeneration") != budget.at(meta::GENERATION)
     {
         api.record(&budget.key, "NoPods", "No matching pods found");
     }
@@ -52,7 +55,7 @@ pub(super) fn sync(api: &mut Api<'_>, budget: &Object) {
         "desiredHealthy": desired,
         "disruptionsAllowed": allowed,
         "expectedPods": expected,
-        "observedGeneration": budget.at("/metadata/generation"),
+        "observedGeneration": budget.at(meta::GENERATION),
     });
     api.set_status(&budget.key, status);
 }
@@ -61,6 +64,6 @@ pub(super) fn sync(api: &mut Api<'_>, budget: &Object) {
 fn expected_replicas(store: &Store, pods: &[&Object]) -> Option<u64> {
     let workloads = pods.iter().filter_map(|it| store.workload_of(it));
     let replicas =
-        BTreeMap::from_iter(workloads.map(|it| (&it.key, it.at("/spec/replicas").as_u64())));
+        BTreeMap::from_iter(workloads.map(|it| (&it.key, it.at(workload::REPLICAS).as_u64())));
     replicas.into_values().sum()
 }

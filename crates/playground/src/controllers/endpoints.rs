@@ -5,7 +5,8 @@
 //! of the API server, which change here without waiting for a lease to expire.
 
 use super::api::Api;
-use crate::json::{JsonExt, non_empty};
+use crate::json::non_empty;
+use crate::objects::{PodExt, ServiceExt};
 use crate::runtime::{FailureDomains, node_address, selected_pods, target_port};
 use crate::seeds::{hash, suffix};
 use crate::store::{Kind, Object};
@@ -25,7 +26,7 @@ pub(super) fn sync(api: &mut Api<'_>, domains: &FailureDomains) {
                 api_servers(domains),
                 vec![json!({"name": "https", "port": 6443, "protocol": "TCP"})],
             )
-        } else if service.fields("/spec/selector").next().is_some() {
+        } else if service.has_pod_selector() {
             let (addresses, ports) = backends(api, &service);
             (
                 format!("{name}-{}", suffix(hash(service.uid()), 5)),
@@ -83,15 +84,14 @@ fn api_servers(domains: &FailureDomains) -> Vec<(String, bool)> {
 /// Returns the address of each pod of a Service with whether it is ready, and their ports.
 fn backends(api: &Api<'_>, service: &Object) -> (Vec<(String, bool)>, Vec<Value>) {
     let pods = Vec::from_iter(
-        selected_pods(api, service)
-            .filter(|(pod, _)| pod.at("/status/podIP").is_string() && pod.is_active()),
+        selected_pods(api, service).filter(|(pod, _)| pod.pod_ip().is_some() && pod.is_active()),
     );
     let ports = pods.first().into_iter().flat_map(|(pod, _)| {
         let port = |it: &Value| json!({"name": it["name"], "port": target_port(it, pod), "protocol": it["protocol"]});
-        service.items("/spec/ports").iter().map(port)
+        service.service_ports().iter().map(port)
     });
     let addresses = pods
         .iter()
-        .map(|(pod, is_ready)| (pod.text("/status/podIP").into(), *is_ready));
+        .map(|(pod, is_ready)| (pod.pod_ip().unwrap_or_default().into(), *is_ready));
     (addresses.collect(), ports.collect())
 }

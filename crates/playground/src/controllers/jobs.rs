@@ -4,6 +4,7 @@
 
 use super::api::Api;
 use crate::json::{JsonExt, non_zero};
+use crate::objects::{ResourceExt, WorkloadExt, meta};
 use crate::store::{DeleteOptions, Kind, Object, Propagation};
 use serde_json::{Value, json};
 use tsunagu_model::time::Millis;
@@ -51,7 +52,7 @@ pub(super) fn sync(api: &mut Api<'_>, job: &Object) {
         .into_iter()
         .filter(|it| it.has_finalizer(TRACKING))
     {
-        let counter = match pod.text("/status/phase") {
+        let counter = match pod.phase() {
             "Succeeded" => "/succeeded",
             phase if phase == "Failed" || pod.is_terminating() => "/failed",
             _ => {
@@ -150,8 +151,8 @@ fn has_passed(api: &mut Api<'_>, start: Millis, seconds: &Value) -> bool {
 }
 
 fn tracked_pod(job: &Object) -> Value {
-    let mut pod = job.at("/spec/template").clone();
-    let finalizers = [pod.items("/metadata/finalizers"), &[TRACKING.into()]].concat();
-    pod.set("/metadata/finalizers", finalizers);
+    let mut pod = job.template().clone();
+    let finalizers = [pod.finalizers(), &[TRACKING.into()]].concat();
+    pod.set(meta::FINALIZERS, finalizers);
     pod
 }

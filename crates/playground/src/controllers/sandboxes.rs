@@ -6,7 +6,9 @@
 use super::api::Api;
 use crate::json::JsonExt;
 use crate::limits;
-use crate::store::{Kind, Object, selects};
+use crate::objects::selector::selects;
+use crate::objects::{PodExt, ResourceExt, WorkloadExt, meta};
+use crate::store::{Kind, Object};
 use serde_json::{Value, json};
 use tsunagu_i18n::localized;
 
@@ -37,13 +39,13 @@ fn create_sandbox(api: &mut Api<'_>, owner: &Object, name: &str) -> Option<Objec
 fn members(api: &Api<'_>, pool: &Object) -> Vec<Object> {
     let mut members = api.dependents(Kind::SANDBOX, pool);
     members.retain(|it| !it.is_terminating());
-    members.sort_by_key(|it| (!it.is("Ready"), it.time("/metadata/creationTimestamp")));
+    members.sort_by_key(|it| (!it.is("Ready"), it.created_at()));
     members
 }
 
 /// A change of the template reaches only new members.
 pub(super) fn sync_pool(api: &mut Api<'_>, pool: &Object) {
-    let wanted = pool.count("/spec/replicas").min(limits::OBJECTS as u64) as usize;
+    let wanted = pool.replicas().min(limits::OBJECTS as u64) as usize;
     let mut members = members(api, pool);
     for surplus in members.drain(wanted.min(members.len())..) {
         api.delete(&surplus.key);
@@ -60,7 +62,7 @@ pub(super) fn sync_claim(api: &mut Api<'_>, claim: &Object) {
     let own = api.dependents(Kind::SANDBOX, claim).pop();
     let status = match own.or_else(|| adopt(api, claim)) {
         Some(sandbox) => json!({
-            "conditions": sandbox.items("/status/conditions"),
+            "conditions": sandbox.conditions(),
             "sandbox": {"name": &*sandbox.key.name, "podIPs": sandbox.items("/status/podIPs")},
         }),
         None => {
@@ -102,7 +104,7 @@ pub(super) fn sync_sandbox(api: &mut Api<'_>, sandbox: &Object) {
         sandbox.key.sibling(Kind::POD, &sandbox.key.name),
         sandbox.at("/spec/podTemplate"),
     );
-    let is_suspended = sandbox.count("/spec/replicas") == 0;
+    let is_suspended = sandbox.replicas() == 0;
     let own = api.get(&key).filter(|it| it.is_owned_by(sandbox)).cloned();
     let pod = match own {
         Some(pod) => Ok(pod),
@@ -126,17 +128,17 @@ pub(super) fn sync_sandbox(api: &mut Api<'_>, sandbox: &Object) {
             if is_suspended {
                 api.delete(&key);
             }
-            let labels = template.at("/metadata/labels");
+            let labels = template.at(meta::LABELS);
             if !selects(&json!({"matchLabels": labels}), &pod) {
                 api.patch(&pod, &json!({"metadata": {"labels": labels}}));
             }
             let conditions = if pod.is("Ready") {
                 ready(true, "DependenciesReady", "Pod is Ready")
             } else {
-                let message = format!("Pod exists with phase: {}", pod.text("/status/phase"));
+                let message = format!("Pod exists with phase: {}", pod.phase());
                 ready(false, "DependenciesNotReady", &message)
             };
-            let addresses = pod.at("/status/podIP").as_str();
+            let addresses = pod.pod_ip();
             json!({"replicas": 1, "conditions": conditions, "podIPs": addresses.as_slice()})
         }
     };

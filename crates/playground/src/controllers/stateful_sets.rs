@@ -4,7 +4,8 @@
 
 use super::api::Api;
 use crate::json::{JsonExt, non_empty, non_zero};
-use crate::store::{CHANGE_CAUSE, Key, Kind, OWNERS, Object, REVISION_HASH};
+use crate::objects::{PodExt, PodSpecExt, ResourceExt, WorkloadExt, meta, pod, workload};
+use crate::store::{Key, Kind, Object};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -41,7 +42,7 @@ pub(super) fn sync(api: &mut Api<'_>, set: &Object) {
             .into_iter()
             .filter_map(|it| Some((ordinal(set, &it)?, it)))
             .collect(),
-        ordinals: start..start + set.count("/spec/replicas"),
+        ordinals: start..start + set.replicas(),
         current: api.get(&current).unwrap_or(&update).clone(),
         update,
         is_ordered: set.text("/spec/podManagementPolicy") != "Parallel",
@@ -62,9 +63,9 @@ fn ordinal(set: &Object, pod: &Object) -> Option<u64> {
 pub(crate) fn update_revision(api: &mut Api<'_>, set: &Object) -> Option<Object> {
     let (history, template) = (
         api.adopt_and_release(set, Kind::CONTROLLER_REVISION, |_| true),
-        set.at("/spec/template"),
+        set.template(),
     );
-    let latest = history.iter().map(Object::revision).max().unwrap_or(0);
+    let latest = history.iter().map(|old| old.revision()).max().unwrap_or(0);
     match history
         .iter()
         .find(|it| it.at("/data/spec/template") == template)
@@ -76,10 +77,13 @@ pub(crate) fn update_revision(api: &mut Api<'_>, set: &Object) -> Option<Object>
             let key = set.key.sibling(Kind::CONTROLLER_REVISION, &name);
             let fields = [
                 ("/data/spec/template", template.clone()),
-                ("/metadata/labels", template.at("/metadata/labels").clone()),
+                (meta::LABELS, template.at(meta::LABELS).clone()),
                 ("/revision", (latest + 1).into()),
-                (CHANGE_CAUSE, set.at(CHANGE_CAUSE).clone()),
-                (OWNERS, set.as_owner()),
+                (
+                    workload::CHANGE_CAUSE,
+                    set.at(workload::CHANGE_CAUSE).clone(),
+                ),
+                (meta::OWNER_REFERENCES, set.as_owner()),
             ];
             api.publish(&key, fields);
             api.get(&key).cloned()
@@ -89,52 +93,46 @@ pub(crate) fn update_revision(api: &mut Api<'_>, set: &Object) -> Option<Object>
 
 /// Returns the key and the template of each PVC of a replica.
 fn claims(set: &Object, ordinal: u64) -> impl Iterator<Item = (Key, &Value)> {
-    set.items("/spec/volumeClaimTemplates")
-        .iter()
-        .map(move |template| {
-            let name = format!(
-                "{}-{}-{ordinal}",
-                template.text("/metadata/name"),
-                set.key.name
-            );
-            (set.key.sibling(Kind::CLAIM, &name), template)
-        })
+    set.claim_templates().iter().map(move |template| {
+        let name = format!("{}-{}-{ordinal}", template.name(), set.key.name);
+        (set.key.sibling(Kind::CLAIM, &name), template)
+    })
 }
 
 /// Returns the manifest of a replica, without its owner.
 pub(crate) fn replica(set: &Object, revision: &Object, ordinal: u64) -> Value {
     let name = format!("{}-{ordinal}", set.key.name);
     let mut pod = revision.at("/data/spec/template").clone();
-    pod.set(REVISION_HASH, &*revision.key.name);
+    pod.set(workload::REVISION_HASH, &*revision.key.name);
     pod.set(POD_NAME, &*name);
     pod.set(
         "/metadata/labels/apps.kubernetes.io~1pod-index",
         ordinal.to_string(),
     );
-    pod.set("/spec/hostname", name);
+    pod.set(pod::HOSTNAME, name);
     pod.set(
-        "/spec/subdomain",
+        pod::SUBDOMAIN,
         Some(set.text("/spec/serviceName")).filter(|it| !it.is_empty()),
     );
     let mut volumes = Vec::from_iter(claims(set, ordinal).map(|(key, template)| {
-        json!({"name": template.at("/metadata/name"), "persistentVolumeClaim": {"claimName": &*key.name}})
+        json!({"name": template.at(meta::NAME), "persistentVolumeClaim": {"claimName": &*key.name}})
     }));
-    for volume in pod.items("/spec/volumes") {
+    for volume in pod.spec().volumes() {
         if volumes.iter().all(|it| it["name"] != volume["name"]) {
             volumes.push(volume.clone());
         }
     }
-    pod.set("/spec/volumes", non_empty(volumes));
+    pod.set(pod::VOLUMES, non_empty(volumes));
     pod
 }
 
 fn is_at(pod: &Object, revision: &Object) -> bool {
-    *pod.text(REVISION_HASH) == *revision.key.name
+    *pod.text(workload::REVISION_HASH) == *revision.key.name
 }
 
 impl Sync<'_, '_> {
     fn is_rolling(&self) -> bool {
-        self.set.text("/spec/updateStrategy/type") == "RollingUpdate"
+        self.set.update_strategy() == "RollingUpdate"
     }
 
     fn is_available(&mut self, ordinal: u64) -> bool {
@@ -149,9 +147,7 @@ impl Sync<'_, '_> {
             match self.pods.get(&ordinal).cloned() {
                 None => self.create_replica(ordinal),
                 Some(pod) if pod.is_finished() => self.delete_replica(&pod),
-                Some(pod) if pod.text("/status/phase") == "Pending" => {
-                    drop(self.create_claims(ordinal))
-                }
+                Some(pod) if pod.phase() == "Pending" => drop(self.create_claims(ordinal)),
                 Some(_) => {}
             }
             self.restore_identity(ordinal);
@@ -195,7 +191,7 @@ impl Sync<'_, '_> {
         let set = self.set;
         let name = format!("{}-{ordinal}", set.key.name);
         let action = format!("create Pod {name} in StatefulSet {}", set.key.name);
-        let kept = match set.at("/spec/updateStrategy/rollingUpdate") {
+        let kept = match set.rolling_update() {
             Value::Null if self.is_rolling() => set.count("/status/currentReplicas"),
             limits => limits.count("/partition"),
         };
@@ -304,7 +300,7 @@ impl Sync<'_, '_> {
                 .count()
         };
         let ready = pods.iter().filter(|it| it.is("Ready")).count();
-        let wanted = set.count("/spec/replicas") as usize;
+        let wanted = set.replicas() as usize;
         if self.is_rolling() && [count(&self.update), ready, pods.len()] == [wanted; 3] {
             self.current = self.update.clone();
         }
@@ -312,7 +308,7 @@ impl Sync<'_, '_> {
             "availableReplicas": pods.iter().filter(|it| self.api.is_available(it, set)).count(),
             "currentReplicas": non_zero(count(&self.current)),
             "currentRevision": &*self.current.key.name,
-            "observedGeneration": set.at("/metadata/generation"),
+            "observedGeneration": set.at(meta::GENERATION),
             "readyReplicas": non_zero(ready),
             "replicas": pods.len(),
             "updateRevision": &*self.update.key.name,

@@ -1,8 +1,9 @@
 //! What the pods on a node request of it. Source: kubectl v1.34 `describeNodeResource`.
 
-use crate::json::JsonExt;
+use crate::objects::PodExt;
+use crate::objects::values::format_resource;
 use crate::runtime::NODE_RESOURCES;
-use crate::store::{Kind, Store, format_resource};
+use crate::store::{Kind, Store};
 use serde_json::{Value, json};
 use tsunagu_manifests::pod::PodConstraints;
 use tsunagu_model::cluster::ResourceList;
@@ -13,7 +14,7 @@ pub(super) fn allocation(store: &Store, node: &str) -> Value {
     let (mut rows, mut requests, mut limits) =
         <(Vec<Value>, ResourceList, ResourceList)>::default();
     let pods = store.list(Kind::POD);
-    for pod in pods.filter(|it| it.text("/spec/nodeName") == node && !it.is_finished()) {
+    for pod in pods.filter(|it| it.node_name().unwrap_or_default() == node && !it.is_finished()) {
         let own = PodConstraints::from_json(pod, "").resources.total();
         requests.add(&own.requests);
         limits.add(&own.limits);

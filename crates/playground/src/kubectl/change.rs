@@ -5,10 +5,12 @@ use super::args::{Changes, Delete, DryRun, Manifests, Patch, PatchFormat, Sendin
 use crate::cluster::Cluster;
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
+use crate::objects::pod::CONTAINER_LISTS;
+use crate::objects::{meta, workload};
 use crate::runtime::HOME;
 use crate::store::patch;
-use crate::store::validate::{self, CONTAINER_LISTS, LAST_APPLIED, items_mut};
-use crate::store::{CHANGE_CAUSE, DeleteOptions, Key, Object, Propagation};
+use crate::store::validate::{self, items_mut};
+use crate::store::{DeleteOptions, Key, Object, Propagation};
 use crate::typos::check_format;
 use crate::yaml;
 use json_patch::PatchOperation;
@@ -29,7 +31,7 @@ impl Kubectl<'_, '_> {
         check_format(sending.output.as_deref().unwrap_or_default(), false)?;
         if sending.record {
             manifest.set(
-                CHANGE_CAUSE,
+                workload::CHANGE_CAUSE,
                 format!("kubectl {}", self.call.arguments.join(" ")),
             );
         }
@@ -86,7 +88,7 @@ impl Kubectl<'_, '_> {
             return Err(Error::client(format!("no objects passed to {verb}")));
         }
         for (key, mut manifest) in objects {
-            if verb == "apply" || args.save_config || manifest.at(LAST_APPLIED).is_string() {
+            if verb == "apply" || args.save_config || manifest.at(meta::LAST_APPLIED).is_string() {
                 remember_configuration(&mut manifest);
             }
             if verb != "apply" {
@@ -112,7 +114,7 @@ impl Kubectl<'_, '_> {
                     key.name
                 ));
             }
-            if live.at(LAST_APPLIED).is_null() {
+            if live.at(meta::LAST_APPLIED).is_null() {
                 this.warn(format!(
                     "Warning: resource {}/{} is missing the \
                      kubectl.kubernetes.io/last-applied-configuration annotation which is required \
@@ -162,7 +164,7 @@ impl Kubectl<'_, '_> {
         let object = &self.subresource(object, args.subresource.as_deref())?;
         let mut manifest = patched(object, &text, args.format)?;
         if args.subresource.as_deref() == Some("scale") {
-            manifest.set("/status", Value::Null);
+            manifest.set(meta::STATUS, Value::Null);
         }
 
         for field in validate::remove_unknown_fields(&object.key, &mut manifest)? {
@@ -431,13 +433,13 @@ pub(super) fn deletion(key: &Key, outcome: &str) -> String {
 /// Adds the annotation from which the next `kubectl apply` learns what was removed.
 fn remember_configuration(manifest: &mut Value) {
     // kubectl reads the annotations as strings, so a null one becomes empty.
-    if let Some(Value::Object(annotations)) = manifest.pointer_mut("/metadata/annotations") {
+    if let Some(Value::Object(annotations)) = manifest.pointer_mut(meta::ANNOTATIONS) {
         annotations
             .values_mut()
             .for_each(|it| it.set_default("", ""));
     }
-    manifest.set(LAST_APPLIED, Value::Null);
-    manifest.set(LAST_APPLIED, manifest.to_string());
+    manifest.set(meta::LAST_APPLIED, Value::Null);
+    manifest.set(meta::LAST_APPLIED, manifest.to_string());
 }
 
 fn patched(object: &Object, text: &str, format: PatchFormat) -> Result<Value> {

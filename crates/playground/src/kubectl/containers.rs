@@ -4,9 +4,10 @@ use super::args::{Exec, Logs, Targets};
 use super::{Connection, Kubectl};
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
+use crate::objects::selector::selects;
+use crate::objects::{PodExt, PodSpecExt, ResourceExt, ServiceExt, WorkloadExt};
 use crate::runtime::{Place, target_port, to_unix};
-use crate::store::validate::containers;
-use crate::store::{Kind, Object, selects};
+use crate::store::{Kind, Object};
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::PodId;
 use tsunagu_shell::{Content, Entry, Errno, Files, Inode, STDOUT, Wait};
@@ -22,13 +23,8 @@ impl Kubectl<'_, '_> {
             Kind::POD => pod.key == object.key,
             _ if pod.key.namespace != object.key.namespace => false,
             Kind::JOB => pod.is_owned_by(&object),
-            Kind::SERVICE => selects(
-                &serde_json::json!({"matchLabels": object.at("/spec/selector")}),
-                pod,
-            ),
-            _ => {
-                object.at("/spec/selector").is_object() && selects(object.at("/spec/selector"), pod)
-            }
+            Kind::SERVICE => selects(&serde_json::json!({"matchLabels": object.selector()}), pod),
+            _ => object.selector().is_object() && selects(object.selector(), pod),
         };
         let pods = self.cluster.store.list(Kind::POD).filter(belongs);
         pods.min_by_key(|it| !it.is("Ready"))
@@ -43,7 +39,7 @@ impl Kubectl<'_, '_> {
         name: Option<&str>,
         is_quiet: bool,
     ) -> Result<(Place, String)> {
-        let names = Vec::from_iter(containers(&pod["spec"]).map(|it| it.text("/name")));
+        let names = Vec::from_iter(pod.spec().all_containers().map(|it| it.text("/name")));
         let default = pod
             .at("/metadata/annotations/kubectl.kubernetes.io~1default-container")
             .as_str();
@@ -51,7 +47,7 @@ impl Kubectl<'_, '_> {
             .or(default)
             .unwrap_or(pod.text("/spec/containers/0/name"));
         if name.or(default).is_none() && names.len() > 1 && !is_quiet {
-            let (init, main) = names.split_at(pod.items("/spec/initContainers").len());
+            let (init, main) = names.split_at(pod.spec().init_containers().len());
             let all = main
                 .iter()
                 .map(|it| (*it).to_owned())
@@ -98,7 +94,7 @@ impl Kubectl<'_, '_> {
     /// Finds a running container, and says once if its command is not simulated.
     fn enter(&mut self, operand: &str, name: Option<&str>, is_quiet: bool) -> Result<Place> {
         let pod = self.find_pod(operand)?;
-        if let phase @ ("Succeeded" | "Failed") = pod.text("/status/phase") {
+        if let phase @ ("Succeeded" | "Failed") = pod.phase() {
             return Err(Error::client(format!(
                 "cannot exec into a container in a completed pod; current phase is {phase}"
             )));
@@ -150,7 +146,7 @@ impl Kubectl<'_, '_> {
         {
             let service = self.cluster.get(&pod.key.sibling(Kind::SERVICE, name))?;
             let entry = service
-                .items("/spec/ports")
+                .service_ports()
                 .iter()
                 .find(|it| it["port"] == remote);
             let missing = || {
@@ -160,7 +156,7 @@ impl Kubectl<'_, '_> {
             };
             remote = target_port(entry.ok_or_else(missing)?, &pod);
         }
-        let phase = pod.text("/status/phase");
+        let phase = pod.phase();
         let Some(id) = self.cluster.id(&pod).filter(|_| phase == "Running") else {
             return Err(Error::client(format!(
                 "unable to forward port because pod is not running. Current status={phase}"
@@ -227,8 +223,10 @@ impl Kubectl<'_, '_> {
             .tail
             .unwrap_or(if args.pod.is_none() { 10 } else { -1 });
         let mut offsets = Vec::new();
-        for pod in pods.iter().filter(|it| it.at("/spec/nodeName").is_string()) {
-            let all = containers(&pod["spec"])
+        for pod in pods.iter().filter(|it| it.node_name().is_some()) {
+            let all = pod
+                .spec()
+                .all_containers()
                 .map(|it| it["name"].as_str())
                 .filter(|_| args.all_containers);
             for name in all.chain(
@@ -244,9 +242,9 @@ impl Kubectl<'_, '_> {
                     .filter(|it| it.has_started())
                     .ok_or_else(|| {
                         let mut statuses = pod
-                            .items("/status/initContainerStatuses")
+                            .init_container_statuses()
                             .iter()
-                            .chain(pod.items("/status/containerStatuses"));
+                            .chain(pod.container_statuses());
                         let status = statuses.find(|it| it["name"] == name);
                         let state = match status.map(|it| &it["state"]) {
                             Some(state) if state["terminated"].is_object() => {

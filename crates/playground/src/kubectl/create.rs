@@ -5,9 +5,11 @@ use super::{Connection, Kubectl};
 use crate::controllers::job_of;
 use crate::error::{Error, Result};
 use crate::json::{JsonExt, non_empty};
+use crate::objects::pod::parse_image;
+use crate::objects::{PodSpecExt, ResourceExt, meta};
 use crate::runtime::Place;
-use crate::store::validate::{parse_image, remove_unknown_fields};
-use crate::store::{Key, Kind, OWNERS, Object};
+use crate::store::validate::remove_unknown_fields;
+use crate::store::{Key, Kind, Object};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Map, Value, json};
@@ -161,7 +163,7 @@ impl Kubectl<'_, '_> {
                 restart,
             }) => {
                 let mut job = container.to_job(&restart);
-                job.set("/metadata/name", &*container.name);
+                job.set(meta::NAME, &*container.name);
                 let spec = json!({"jobTemplate": job, "schedule": schedule});
                 (Kind::CRON_JOB, container.name, json!({"spec": spec}))
             }
@@ -202,7 +204,7 @@ impl Kubectl<'_, '_> {
         }
         let (mut job, mut owners) = (job_of(&owner), owner.as_owner());
         owners.set("/0/blockOwnerDeletion", Value::Null);
-        job.set(OWNERS, owners);
+        job.set(meta::OWNER_REFERENCES, owners);
         job.set_default(INSTANTIATE, "manual");
         Ok(job)
     }
@@ -235,7 +237,7 @@ impl Kubectl<'_, '_> {
 
     pub(super) fn expose(&mut self, object: &Object, args: &Expose) -> Result {
         let (pod, selector) = match object.key.kind {
-            Kind::POD => (&object["spec"], object.at("/metadata/labels")),
+            Kind::POD => (&object["spec"], object.at(meta::LABELS)),
             Kind::DEPLOYMENT => (
                 object.at("/spec/template/spec"),
                 object.at("/spec/selector/matchLabels"),
@@ -264,7 +266,7 @@ impl Kubectl<'_, '_> {
             "targetPort": args.target_port.map_or(port, u64::from),
         }]);
         let manifest = json!({
-            "metadata": {"labels": object.at("/metadata/labels")},
+            "metadata": {"labels": object.at(meta::LABELS)},
             "spec": {"ports": ports, "selector": selector, "type": args.kind},
         });
         self.generate(
@@ -329,10 +331,7 @@ impl Kubectl<'_, '_> {
         let Some(id) = self.cluster.id(&pod).filter(|_| attaches) else {
             return Ok(());
         };
-        let place = Place::Container(
-            PodId::from_index(id),
-            pod.items("/spec/initContainers").len(),
-        );
+        let place = Place::Container(PodId::from_index(id), pod.spec().init_containers().len());
         self.wait_until(Some(Millis::minutes(1)), |this| {
             Ok(this
                 .cluster

@@ -5,8 +5,8 @@ use super::args::Sources;
 use super::print::to_yaml;
 use crate::error::Result;
 use crate::json::JsonExt;
+use crate::objects::meta;
 use crate::store::patch;
-use crate::store::validate::LAST_APPLIED;
 use crate::store::{Key, Kind};
 use serde_json::Value;
 use tsunagu_printer::yaml::remove_nulls;
@@ -46,7 +46,7 @@ impl Kubectl<'_, '_> {
         if let Some(object) = object {
             manifest = patch::apply(&object, &manifest)?;
         }
-        manifest.set(LAST_APPLIED, live.at(LAST_APPLIED).clone());
+        manifest.set(meta::LAST_APPLIED, live.at(meta::LAST_APPLIED).clone());
         remove_nulls(&mut manifest);
         let mut merged = Value::clone(&*if live.is_null() {
             cluster.create(key, manifest)?
@@ -55,7 +55,7 @@ impl Kubectl<'_, '_> {
                 .update(key, manifest)
                 .and_then(|_| cluster.get(key))?
         });
-        let version = "/metadata/resourceVersion";
+        let version = meta::RESOURCE_VERSION;
         merged.set(version, live.at(version).clone());
         if key.kind == Kind::SECRET {
             (live, merged) = (

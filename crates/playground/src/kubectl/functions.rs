@@ -6,8 +6,9 @@
 use super::allocation::allocation;
 use crate::error::Result;
 use crate::json::{JsonExt, plain};
-use crate::store::validate::MIGRATED_DISKS;
-use crate::store::{Kind, Object, Store, is_default_class};
+use crate::objects::volume::{MIGRATED_DISKS, MigratedDisk};
+use crate::objects::{ClassExt, NodeExt, PodExt, PodSpecExt, ResourceExt, meta};
+use crate::store::{Kind, Object, Store};
 use crate::template::go;
 use crate::yaml::built_in;
 use serde_json::{Value, json};
@@ -66,8 +67,8 @@ impl Formatter<'_> {
             rest.set(
                 "/metadata",
                 json!({
-                    "creationTimestamp": object.at("/metadata/creationTimestamp"),
-                    "finalizers": object.at("/metadata/finalizers"),
+                    "creationTimestamp": object.at(meta::CREATION_TIMESTAMP),
+                    "finalizers": object.at(meta::FINALIZERS),
                     "uid": object.uid(),
                 }),
             );
@@ -115,7 +116,7 @@ impl Formatter<'_> {
                 let margin = " ".repeat(first.count("") as usize);
                 Vec::from_iter(second.text("").lines().map(|it| format!("{margin}{it}"))).join("\n")
             }
-            "isDefault" => return Some(is_default_class(first).into()),
+            "isDefault" => return Some(first.is_default_class().into()),
             "jobStatus" => match first.text("/status/conditions/0/type") {
                 "" if is_terminating(first) => "Terminating".into(),
                 "" => "Running".into(),
@@ -140,7 +141,7 @@ impl Formatter<'_> {
                 )
             }
             "nodeRoles" => {
-                let labels = first.fields("/metadata/labels");
+                let labels = first.fields(meta::LABELS);
                 or_none(commas(
                     labels.filter_map(|it| it.0.strip_prefix("node-role.kubernetes.io/")),
                 ))
@@ -154,7 +155,7 @@ impl Formatter<'_> {
                 return Some(objects.map(|it| Value::clone(it)).collect());
             }
             "phase" if is_terminating(first) => "Terminating".into(),
-            "phase" => first.text("/status/phase").into(),
+            "phase" => first.phase().into(),
             "podReady" => pod_readiness(first),
             "podRestarts" => pod_restarts(first, self.now),
             "podStatus" => pod_status(first),
@@ -177,8 +178,8 @@ impl Formatter<'_> {
 
     /// Returns the names of the pods that mount a PVC.
     fn pods_using(self, object: &Value) -> Value {
-        let name = object.text("/metadata/name");
-        let key = Kind::CLAIM.key(object.text("/metadata/namespace"), name);
+        let name = object.name();
+        let key = Kind::CLAIM.key(object.namespace(), name);
         let pods = self.store.list(Kind::POD);
         let pods = pods.filter(|pod| pod.claims().any(|(_, it)| it == key));
         pods.map(|it| &*it.key.name).collect()
@@ -200,7 +201,7 @@ pub(super) fn align(text: &str) -> String {
 }
 
 fn is_terminating(object: &Value) -> bool {
-    object.at("/metadata/deletionTimestamp").is_string()
+    object.at(meta::DELETION_TIMESTAMP).is_string()
 }
 
 fn or_none(text: String) -> String {
@@ -303,8 +304,8 @@ fn source(spec: &Value) -> String {
         ("secret", "Secret (a volume populated by a Secret)"),
     ];
     let Some((field, text)) = TYPES.into_iter().find(|(field, _)| spec[field].is_object()) else {
-        let disk = MIGRATED_DISKS.iter().find(|it| spec[it.0].is_object());
-        return disk.map_or(String::new(), |(field, ..)| {
+        let disk = MIGRATED_DISKS.iter().find(|it| spec[it.field].is_object());
+        return disk.map_or(String::new(), |&MigratedDisk { field, .. }| {
             format!(
                 "Type:\t{}\n{}",
                 title(field),
@@ -392,7 +393,7 @@ fn quota_usage(quota: &Value, is_limit: bool) -> String {
 
 fn node_status(node: &Value) -> String {
     let is_ready = node.text("/status/conditions/0/status") == "True";
-    let cordon = (node.at("/spec/unschedulable") == true).then_some("SchedulingDisabled");
+    let cordon = node.is_cordoned().then_some("SchedulingDisabled");
     commas(
         [if is_ready { "Ready" } else { "NotReady" }]
             .into_iter()
@@ -402,9 +403,9 @@ fn node_status(node: &Value) -> String {
 
 /// Returns the READY column of a pod, which counts sidecars too.
 fn pod_readiness(pod: &Value) -> String {
-    let mut statuses = Vec::from_iter(pod.items("/status/containerStatuses"));
-    let mut total = pod.items("/spec/containers").len();
-    for (index, spec) in pod.items("/spec/initContainers").iter().enumerate() {
+    let mut statuses = Vec::from_iter(pod.container_statuses());
+    let mut total = pod.spec().containers().len();
+    for (index, spec) in pod.spec().init_containers().iter().enumerate() {
         if spec["restartPolicy"] == "Always" {
             statuses.push(&pod["status"]["initContainerStatuses"][index]);
             total += 1;
@@ -433,14 +434,14 @@ fn pod_status(pod: &Value) -> String {
             .fields("/state")
             .find_map(|(_, it)| Some(it["reason"].as_str()?.to_owned()))
     };
-    let phase = pod.text("/status/phase");
-    let init = pod.items("/status/initContainerStatuses");
+    let phase = pod.phase();
+    let init = pod.init_container_statuses();
     let is_done = |(index, status): &(usize, &Value)| {
         status.at("/state/terminated/exitCode") == 0
             || (pod["spec"]["initContainers"][index]["restartPolicy"] == "Always"
                 && status["started"] == true)
     };
-    let containers = pod.items("/status/containerStatuses");
+    let containers = pod.container_statuses();
     let reasons = || containers.iter().filter_map(reason);
     match init
         .iter()
@@ -451,7 +452,7 @@ fn pod_status(pod: &Value) -> String {
         _ if is_terminating(pod) && !matches!(phase, "Succeeded" | "Failed") => {
             "Terminating".into()
         }
-        _ if pod.at("/status/reason").is_string() => pod.text("/status/reason").into(),
+        _ if pod.at(meta::REASON).is_string() => pod.text(meta::REASON).into(),
         Some((index, status)) if reasons().count() > 0 => format!(
             "Init:{}",
             reason(status)

@@ -8,6 +8,7 @@ use super::Kubectl;
 use crate::error::{Error, Result, check_size};
 use crate::json::JsonExt;
 use crate::limits;
+use crate::objects::{ResourceExt, meta};
 use crate::store::validate::parse_manifests;
 use crate::store::{Key, Kind};
 use crate::typos::real_names;
@@ -47,11 +48,9 @@ struct Resource {
 impl Resource {
     /// To kustomize, no namespace is the same as `default`.
     fn key(&self) -> Key {
-        let namespace = self.manifest.at("/metadata/namespace").as_str();
-        self.kind.key(
-            namespace.unwrap_or("default"),
-            self.manifest.text("/metadata/name"),
-        )
+        let namespace = self.manifest.at(meta::NAMESPACE).as_str();
+        self.kind
+            .key(namespace.unwrap_or("default"), self.manifest.name())
     }
 
     fn move_to(&mut self, namespace: &str) -> Result {
@@ -63,8 +62,8 @@ impl Resource {
                     self.key(),
                 ));
             }
-            Kind::NAMESPACE => self.manifest.set("/metadata/name", namespace),
-            kind if kind.is_namespaced() => self.manifest.set("/metadata/namespace", namespace),
+            Kind::NAMESPACE => self.manifest.set(meta::NAME, namespace),
+            kind if kind.is_namespaced() => self.manifest.set(meta::NAMESPACE, namespace),
             _ => {}
         }
         Ok(())
@@ -75,11 +74,7 @@ impl Resource {
         let Key { kind, name, .. } = self.key();
         let position = ORDER.split(' ').position(|it| it == kind.name());
         let (group, _) = kind.info().api_version.split_once('/').unwrap_or(("~", ""));
-        let namespace = self
-            .manifest
-            .at("/metadata/namespace")
-            .as_str()
-            .unwrap_or("~");
+        let namespace = self.manifest.at(meta::NAMESPACE).as_str().unwrap_or("~");
         (
             position.unwrap_or(usize::MAX),
             format!("{group}_{} {namespace}|{name}", kind.name()),

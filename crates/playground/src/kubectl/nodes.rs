@@ -4,6 +4,7 @@ use super::Kubectl;
 use super::args::{Changes, Drain, Nodes, Targets};
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
+use crate::objects::{PodExt, PodSpecExt, ResourceExt, meta, node};
 use crate::store::{Key, Kind, Object};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -28,7 +29,7 @@ impl Kubectl<'_, '_> {
         for node in &nodes {
             let is_changed = self.cluster.set_field(
                 &node.key,
-                "/spec/unschedulable",
+                node::UNSCHEDULABLE,
                 is_cordoned.then_some(true),
             )?;
             let already = if is_changed { "" } else { "already " };
@@ -41,7 +42,7 @@ impl Kubectl<'_, '_> {
     pub(super) fn drain(&mut self, args: &Drain) -> Result {
         for Object { key, .. } in self.cordon(&args.nodes, true)? {
             let mut pods = Vec::from_iter(self.cluster.store.list(Kind::POD).cloned());
-            pods.retain(|pod| pod.manifest.text("/spec/nodeName") == &*key.name);
+            pods.retain(|pod| pod.manifest.node_name().unwrap_or_default() == &*key.name);
             pods.retain(|pod| !pod.is_controlled_by(Kind::NODE));
             let result = check_drain(&key, &pods, args).and_then(|()| self.evict(pods, args));
             if self.tolerate(result)?.is_some() {
@@ -147,10 +148,9 @@ fn check_drain(node: &Key, pods: &[Object], args: &Drain) -> Result {
                 continue;
             }
             "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)"
-        } else if !args.force && pod.at("/metadata/ownerReferences").is_null() {
+        } else if !args.force && pod.at(meta::OWNER_REFERENCES).is_null() {
             "Pods that declare no controller (use --force to override)"
-        } else if !args.delete_emptydir_data && pod.items("/spec/volumes").iter().any(is_empty_dir)
-        {
+        } else if !args.delete_emptydir_data && pod.spec().volumes().iter().any(is_empty_dir) {
             "Pods with local storage (use --delete-emptydir-data to override)"
         } else {
             continue;

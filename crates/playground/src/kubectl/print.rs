@@ -4,7 +4,8 @@ use super::args::{Get, Targets};
 use super::{Formatter, Kubectl, Question};
 use crate::error::{Error, Result};
 use crate::json::{JsonExt, plain};
-use crate::store::{Key, Kind, Object, is_default_class};
+use crate::objects::{ClassExt, ResourceExt, meta, node};
+use crate::store::{Key, Kind, Object};
 use crate::template::{go, jsonpath};
 use crate::typos::check_format;
 use serde_json::Value;
@@ -224,7 +225,7 @@ impl Kubectl<'_, '_> {
                 } else {
                     object.key.name.to_string()
                 };
-                let is_default = object.key.kind == Kind::CLASS && is_default_class(object);
+                let is_default = object.key.kind == Kind::CLASS && object.is_default_class();
                 Ok(name + if is_default { " (default)" } else { "" })
             }
             Cell::Template(template) => Formatter {
@@ -325,7 +326,7 @@ impl Kubectl<'_, '_> {
         }
         let section = |object: &Object| {
             let mut events = events.get(object.uid()).cloned().unwrap_or_default();
-            events.sort_by_key(|it| it.version());
+            events.sort_by_key(|it| it.resource_version());
             self.formatter().describe(object, &events)
         };
         let text = objects
@@ -440,7 +441,7 @@ impl Kubectl<'_, '_> {
             .flat_map(|it| self.cluster.store.list(it))
             .filter(|it| it.is_terminating());
         for Object { key, manifest, .. } in Vec::from_iter(held.cloned()) {
-            let finalizers = manifest.at("/metadata/finalizers");
+            let finalizers = manifest.at(meta::FINALIZERS);
             self.note(&localized!(
                 "{key} は削除中で、ファイナライザー {finalizers} が外れるのを待っている。以下の診断はこの種類を対象にしない。",
                 "{key} is being deleted, and waits for its finalizers {finalizers}. The diagnosis below does not cover this kind."
@@ -458,7 +459,7 @@ impl Kubectl<'_, '_> {
                 .filter(|_| object.key.kind == Kind::NODE);
             if let Some(node) = node.and_then(|id| self.cluster.world().node(id)) {
                 manifest.set(
-                    "/status/conditions/0/lastHeartbeatTime",
+                    node::HEARTBEAT,
                     yaml::timestamp(node.unreachable_since.unwrap_or(self.cluster.now())),
                 );
             }

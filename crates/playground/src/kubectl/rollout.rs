@@ -7,7 +7,8 @@ use super::functions::align;
 use crate::controllers::deployments::OWN_ANNOTATIONS;
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
-use crate::store::{CHANGE_CAUSE, Key, Kind, Object, Verb};
+use crate::objects::{ResourceExt, WorkloadExt, meta, workload};
+use crate::store::{Key, Kind, Object, Verb};
 use serde_json::Value;
 use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml::timestamp;
@@ -15,7 +16,7 @@ use tsunagu_printer::yaml::timestamp;
 impl Kubectl<'_, '_> {
     pub(super) fn scale(&mut self, object: &Object, replicas: u32) -> Result {
         let key = workload(object, Action::Scale)?;
-        self.cluster.set_field(key, "/spec/replicas", replicas)?;
+        self.cluster.set_field(key, workload::REPLICAS, replicas)?;
         self.print(format!("{key} scaled"));
         Ok(())
     }
@@ -40,7 +41,7 @@ impl Kubectl<'_, '_> {
         let key = workload(object, action)?;
         if !self
             .cluster
-            .set_field(key, "/spec/paused", pauses.then_some(true))?
+            .set_field(key, workload::PAUSED, pauses.then_some(true))?
         {
             return Err(refusal(key, error));
         }
@@ -54,7 +55,7 @@ impl Kubectl<'_, '_> {
             .cluster
             .store
             .dependents(object.key.kind.history(), object);
-        history.sort_by_key(Object::revision);
+        history.sort_by_key(|old| old.revision());
         history
     }
 
@@ -62,7 +63,7 @@ impl Kubectl<'_, '_> {
         let key = workload(object, Action::History)?;
         let history = self.revisions(object);
         let row = |it: &Object| {
-            let cause = it.at(CHANGE_CAUSE).as_str();
+            let cause = it.at(workload::CHANGE_CAUSE).as_str();
             format!("{}\t{}\n", it.revision(), cause.unwrap_or("<none>"))
         };
         let text = match number {
@@ -78,7 +79,7 @@ impl Kubectl<'_, '_> {
                 format!(
                     "{key} with revision #{number}\n{}",
                     self.formatter()
-                        .include("template", &revision.pod_template())?
+                        .include("template", &revision.template_without_hash())?
                 )
             }
         };
@@ -101,11 +102,11 @@ impl Kubectl<'_, '_> {
             ),
         };
         let revision = found.ok_or_else(|| Error::client(error))?;
-        if revision.pod_template() != object.pod_template() {
+        if revision.template_without_hash() != object.template_without_hash() {
             let mut manifest = Value::clone(object);
-            manifest.set("/spec/template", revision.pod_template());
+            manifest.set(workload::TEMPLATE, revision.template_without_hash());
             if key.kind == Kind::DEPLOYMENT {
-                manifest["metadata"]["annotations"] = revision.at("/metadata/annotations").clone();
+                manifest["metadata"]["annotations"] = revision.at(meta::ANNOTATIONS).clone();
                 for own in OWN_ANNOTATIONS {
                     manifest.set(own, object.at(own).clone());
                 }
@@ -127,7 +128,7 @@ impl Kubectl<'_, '_> {
         waits: bool,
     ) -> Result {
         let key = workload(object, Action::Status)?;
-        if object.manifest.text("/spec/updateStrategy/type") == "OnDelete" {
+        if object.manifest.update_strategy() == "OnDelete" {
             return Err(Error::client(
                 "rollout status is only available for RollingUpdate strategy type",
             ));
@@ -176,7 +177,7 @@ fn refusal(key: &Key, reason: &str) -> Error {
 
 /// Returns the key of an object, if it supports an action.
 fn workload(object: &Object, action: Action) -> Result<&Key> {
-    let (key, is_paused) = (&object.key, object.at("/spec/paused") == true);
+    let (key, is_paused) = (&object.key, object.is_paused());
     key.kind.require(Verb::Update)?;
     match (key.kind, action) {
         (Kind::DAEMON_SET, Action::History | Action::Undo) => {
@@ -203,7 +204,7 @@ fn workload(object: &Object, action: Action) -> Result<&Key> {
 
 /// Returns whether a rollout has finished, and the line that says so.
 fn progress(Object { key, manifest, .. }: &Object) -> (bool, String) {
-    let desired = manifest.count("/spec/replicas");
+    let desired = manifest.replicas();
     let [total, updated, ready, available] = [
         "/replicas",
         "/updatedReplicas",
@@ -238,7 +239,7 @@ fn progress(Object { key, manifest, .. }: &Object) -> (bool, String) {
         let suffix = "new pods have been updated";
         return if ready < desired {
             waiting(format!("{} pods to be ready", desired - ready))
-        } else if manifest.at("/spec/updateStrategy/rollingUpdate").is_null() {
+        } else if manifest.rolling_update().is_null() {
             let revision = manifest.text("/status/updateRevision");
             let pods = format!("{updated} pods at revision {revision}...");
             match manifest.text("/status/currentRevision") == revision {

@@ -5,6 +5,7 @@ use super::args::Sending;
 use crate::cluster::is_custom_condition;
 use crate::error::{Error, Result};
 use crate::json::{JsonExt, non_empty};
+use crate::objects::{WorkloadExt, meta, workload};
 use crate::store::{Kind, Object};
 use serde_json::{Value, json};
 use tsunagu_i18n::localized;
@@ -22,7 +23,7 @@ impl Kubectl<'_, '_> {
                     .key
                     .not_simulated("--subresource scale, matchExpressions"));
             }
-            Some("scale") if object.at("/spec/replicas").is_number() => {}
+            Some("scale") if object.is_scalable() => {}
             Some(name @ ("ephemeralcontainers" | "resize")) => {
                 return Err(Error::not_simulated(format!("--subresource {name}")));
             }
@@ -45,7 +46,7 @@ impl Kubectl<'_, '_> {
             "apiVersion": "autoscaling/v1",
             "kind": "Scale",
             "metadata": Value::from_iter(metadata.map(|it| (it, object["metadata"][it].clone()))),
-            "spec": {"replicas": object.at("/spec/replicas")},
+            "spec": {"replicas": object.at(workload::REPLICAS)},
             "status": {
                 "replicas": object.count("/status/replicas"),
                 "selector": self.formatter().cell("list .spec.selector.matchLabels", object)?,
@@ -69,7 +70,7 @@ impl Kubectl<'_, '_> {
             let replicas = new["spec"].get("replicas").cloned().unwrap_or(0.into());
             let is_changed = self
                 .cluster
-                .set_field(&old.key, "/spec/replicas", replicas)?;
+                .set_field(&old.key, workload::REPLICAS, replicas)?;
             (format!("scale.autoscaling/{}", old.key.name), is_changed)
         } else {
             (old.key.to_string(), self.set_status(old, &new["status"])?)
@@ -98,7 +99,7 @@ impl Kubectl<'_, '_> {
         self.cluster.begin_change();
         self.cluster
             .store
-            .set(&old.key, [("/status", status.clone())]);
+            .set(&old.key, [(meta::STATUS, status.clone())]);
         Ok(true)
     }
 }

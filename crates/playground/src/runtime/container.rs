@@ -6,8 +6,9 @@ use super::mounts::Binding;
 use super::{NODE_RESOURCES, ProcessId, to_unix};
 use crate::json::{JsonExt, plain};
 use crate::limits;
-use crate::store::validate::containers;
-use crate::store::{Kind, Object, Store, milli_value};
+use crate::objects::values::milli_value;
+use crate::objects::{PodExt, PodSpecExt, ResourceExt, ServiceExt, pod};
+use crate::store::{Kind, Object, Store};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
@@ -220,10 +221,10 @@ impl Container {
 }
 
 fn hostname(pod: &Object) -> &str {
-    let field = if pod.at("/spec/hostNetwork") == true {
-        "/spec/nodeName"
+    let field = if pod.spec().uses_host_network() {
+        pod::NODE_NAME
     } else {
-        "/spec/hostname"
+        pod::HOSTNAME
     };
     pod.at(field).as_str().unwrap_or(&pod.key.name)
 }
@@ -235,8 +236,7 @@ pub(super) fn file_system(pod: &Object, image: &Image, address: &str, now: Milli
     let mut disk = Disk::linux(name, now);
     (disk.device, disk.format) = ("overlay".into(), "overlay");
     let domain = pod
-        .at("/spec/subdomain")
-        .as_str()
+        .subdomain()
         .map(|it| format!("{name}.{it}.{}.svc.cluster.local\t", pod.key.namespace));
     let hosts = format!(
         "127.0.0.1\tlocalhost\n{address}\t{}{name}\n",
@@ -401,7 +401,9 @@ pub(super) fn resource(pod: &Object, default_container: &str, reference: &Value)
     let name = reference["containerName"]
         .as_str()
         .unwrap_or(default_container);
-    let resources = containers(&pod["spec"])
+    let resources = pod
+        .spec()
+        .all_containers()
         .find(|it| it["name"] == name)
         .map_or(&Value::Null, |it| &it["resources"]);
     let (list, resource) = reference
@@ -431,9 +433,9 @@ fn export_services(store: &Store, pod: &Object, environment: &mut Environment) {
     let ports = (api
         .into_iter()
         .chain(store.list(Kind::SERVICE).filter(is_linked)))
-    .filter(|it| !["", "None"].contains(&it.text("/spec/clusterIP")))
+    .filter(|it| !["", "None"].contains(&it.cluster_ip()))
     .flat_map(|it| {
-        it.items("/spec/ports")
+        it.service_ports()
             .iter()
             .enumerate()
             .map(move |port| (it, port))
@@ -443,7 +445,7 @@ fn export_services(store: &Store, pod: &Object, environment: &mut Environment) {
             let name = format!("{}_{suffix}", service.key.name).replace('-', "_");
             environment.export(&name.to_ascii_uppercase(), value);
         };
-        let (address, number) = (service.text("/spec/clusterIP"), plain(&port["port"]));
+        let (address, number) = (service.cluster_ip(), plain(&port["port"]));
         let protocol = port.text("/protocol").to_ascii_lowercase();
         let url = format!("{protocol}://{address}:{number}");
         if index == 0 {
@@ -475,7 +477,7 @@ pub(super) fn environment(
     let context = |field: &str| {
         spec["securityContext"]
             .get(field)
-            .unwrap_or(&pod.at("/spec/securityContext")[field])
+            .unwrap_or(&pod.spec().security_context()[field])
     };
     let id = |value: &Value| value.as_u64().and_then(|it| u32::try_from(it).ok());
     let groups = [context("fsGroup")]

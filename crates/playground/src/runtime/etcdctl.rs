@@ -4,7 +4,7 @@
 //! and the version, the size of the database and the durations are fixed.
 
 use super::{FailureDomains, Host, Place, node_address};
-use crate::json::JsonExt;
+use crate::objects::{PodSpecExt, ResourceExt};
 use crate::seeds::hash;
 use serde_json::json;
 use tsunagu_model::names::NodeId;
@@ -148,7 +148,7 @@ impl Client<'_> {
             || self
                 .host
                 .own_pod()
-                .is_some_and(|it| it.at("/spec/hostNetwork") == true);
+                .is_some_and(|it| it.spec().uses_host_network());
         let (member, node, _) = self
             .domains
             .members()

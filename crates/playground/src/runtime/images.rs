@@ -1,6 +1,6 @@
 //! What is known of an image, from `images.yaml`.
 
-use crate::store::validate::parse_image;
+use crate::objects::pod::parse_image;
 use crate::yaml::built_in;
 use serde::Deserialize;
 use std::collections::BTreeMap;

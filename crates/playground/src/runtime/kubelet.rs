@@ -13,8 +13,8 @@ use super::volumes::Location;
 use super::{Place, ProcessId, Runtime};
 use crate::error::{describe_abort, suggestion};
 use crate::json::{JsonExt, non_empty};
+use crate::objects::{PodExt, PodSpecExt, ResourceExt, meta};
 use crate::seeds::{address, allocate, hash};
-use crate::store::validate::containers;
 use crate::store::{DeleteOptions, Notice, Object, Store};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -77,7 +77,7 @@ impl Sandbox {
         let is_claim = |volume: &Value| volume["persistentVolumeClaim"].is_object();
         self.timer.is_none()
             && self.containers.iter().all(|it| it.process().is_some())
-            && self.pod.items("/spec/volumes").iter().all(is_claim)
+            && self.pod.spec().volumes().iter().all(is_claim)
             && store.get(&self.pod.key).is_some_and(is_current)
     }
 }
@@ -115,7 +115,9 @@ impl Runtime {
             false => allocate(object.uid(), |it| address("10.244", it), is_taken),
         };
         let sandbox = Rc::make_mut(self.sandboxes.entry(id).or_insert_with(|| {
-            let containers = containers(&object["spec"])
+            let containers = object
+                .spec()
+                .all_containers()
                 .map(|_| Container::default())
                 .collect();
             Rc::new(Sandbox {
@@ -176,7 +178,7 @@ impl Sync<'_> {
     }
 
     fn init_count(&self) -> usize {
-        self.object.items("/spec/initContainers").len()
+        self.object.spec().init_containers().len()
     }
 
     fn is_connected(&self) -> bool {
@@ -211,7 +213,7 @@ impl Sync<'_> {
             && self.is_connected()
             && !std::mem::replace(&mut self.sandbox().is_stopping, true)
         {
-            for (index, spec) in containers(&object["spec"]).enumerate() {
+            for (index, spec) in object.spec().all_containers().enumerate() {
                 self.signal(index, spec);
             }
         }
@@ -227,7 +229,7 @@ impl Sync<'_> {
             }
         }
         let mut may_start = true;
-        for (index, spec) in containers(&object["spec"]).enumerate() {
+        for (index, spec) in object.spec().all_containers().enumerate() {
             self.tend_server(index);
             while self.step(index, spec, may_start) {}
             let is_starting = self.is_in_hook(index) && !self.sandbox().is_stopping;
@@ -356,7 +358,7 @@ impl Sync<'_> {
     }
 
     fn restarts(&self, index: usize, spec: &Value, code: u8) -> bool {
-        match self.object.text("/spec/restartPolicy") {
+        match self.object.spec().restart_policy() {
             _ if spec["restartPolicy"] == "Always" => true,
             "Never" => false,
             "Always" if index >= self.init_count() => true,
@@ -375,7 +377,8 @@ impl Sync<'_> {
         let image = Image::new(spec.text("/image"));
         let prepared =
             container::environment(self.store, &pod, spec, &image).and_then(|environment| {
-                let mut disk = container::file_system(&pod, &image, pod.text("/status/podIP"), now);
+                let mut disk =
+                    container::file_system(&pod, &image, pod.pod_ip().unwrap_or_default(), now);
                 if disk.get(&environment.directory).is_none() {
                     disk.install(
                         &environment.directory,
@@ -657,7 +660,7 @@ impl Sync<'_> {
                     KILLED
                 },
             );
-            if is_lost && is_init && self.object.text("/spec/restartPolicy") != "Never" {
+            if is_lost && is_init && self.object.spec().restart_policy() != "Never" {
                 self.sandbox().containers[index].state = State::New;
             }
         }
@@ -669,7 +672,7 @@ impl Sync<'_> {
         let main = self.containers()[index]
             .process()
             .and_then(|it| self.runtime.process(it));
-        let deadline = super::to_unix(self.object.time("/metadata/deletionTimestamp"));
+        let deadline = super::to_unix(self.object.deletion_deadline());
         let is_busy = |it: &ProcessGroup| {
             it.is_handling_signal() || it.next_wakeup().is_some_and(|it| it < deadline)
         };
@@ -825,7 +828,7 @@ impl Sync<'_> {
         };
         status.set("/conditions", conditions);
         remove_nulls(&mut status);
-        self.store.set(&self.object.key, [("/status", status)]);
+        self.store.set(&self.object.key, [(meta::STATUS, status)]);
         if let Some(reported) = self.store.get(&self.object.key).cloned() {
             self.sandbox().pod = reported;
         }

@@ -8,8 +8,8 @@ use super::volumes::pod_directory;
 use super::{Host, Place, Runtime, Source};
 use crate::json::JsonExt;
 use crate::limits;
+use crate::objects::{PodSpecExt, ResourceExt};
 use crate::store::Object;
-use crate::store::validate::containers;
 use serde_json::Value;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{PodId, VolumeId, World};
@@ -45,7 +45,7 @@ pub(super) fn template(pod: &Object, volume: &str, request: &Value) -> Template 
             .find(|it| request["mountPropagation"] == it.as_str())
             .unwrap_or(MountPropagation::None),
         force_shared: pod.text(&annotation).eq_ignore_ascii_case("true")
-            || !pod.items("/spec/volumes").iter().any(is_empty_dir),
+            || !pod.spec().volumes().iter().any(is_empty_dir),
         ..Template::LATE_BINDING
     }
 }
@@ -184,7 +184,7 @@ impl Host<'_> {
     /// Returns whether a process has `CAP_SYS_ADMIN`.
     fn is_privileged(&self, call: &Call<'_>) -> Result<bool> {
         let context = match (self.place, self.own_pod()) {
-            (Place::Container(_, index), Some(pod)) => containers(&pod["spec"]).nth(index),
+            (Place::Container(_, index), Some(pod)) => pod.spec().all_containers().nth(index),
             _ => None,
         };
         let context = context.map(|it| &it["securityContext"]);
@@ -225,9 +225,8 @@ impl Host<'_> {
             )));
         }
         let mut environment = call.environment.clone();
-        environment.is_in_host_namespace |= self
-            .own_pod()
-            .is_some_and(|it| it.at("/spec/hostPID") == true);
+        environment.is_in_host_namespace |=
+            self.own_pod().is_some_and(|it| it.spec().uses_host_pid());
         environment.enter("/");
         let arguments = Some(options.operands).filter(|it| !it.is_empty());
         call.run_program(&environment, arguments.unwrap_or(vec!["sh".into()]));

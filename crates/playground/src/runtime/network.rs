@@ -4,8 +4,9 @@ use super::container::{DOCUMENT_ROOT, NGINX_FILES, NGINX_LOGS};
 use super::kubelet::Sandbox;
 use super::{Host, Place};
 use crate::json::JsonExt;
-use crate::store::validate::containers;
-use crate::store::{Kind, Object, Store, selects};
+use crate::objects::selector::selects;
+use crate::objects::{PodExt, PodSpecExt, ResourceExt, ServiceExt};
+use crate::store::{Kind, Object, Store};
 use serde_json::{Value, json};
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{PodId, World};
@@ -32,14 +33,17 @@ pub(crate) fn node_address(index: usize) -> String {
 
 pub(super) fn pod_address(world: &World, id: PodId, sandbox: &Sandbox) -> String {
     match world.pod(id).and_then(|it| it.node_id()) {
-        Some(node) if sandbox.pod.at("/spec/hostNetwork") == true => node_address(node.index()),
+        Some(node) if sandbox.pod.spec().uses_host_network() => node_address(node.index()),
         _ => sandbox.address.clone(),
     }
 }
 
 /// Returns the port of a pod to which a port of a Service leads.
 pub(crate) fn target_port(port: &Value, pod: &Object) -> u64 {
-    let mut ports = containers(&pod["spec"]).flat_map(|it| it.items("/ports"));
+    let mut ports = pod
+        .spec()
+        .all_containers()
+        .flat_map(|it| it.items("/ports"));
     let named = ports.find(|it| it["name"] == port["targetPort"]);
     named.map_or(port.count("/targetPort"), |it| it.count("/containerPort"))
 }
@@ -49,9 +53,9 @@ pub(crate) fn selected_pods<'s>(
     store: &'s Store,
     service: &'s Object,
 ) -> impl Iterator<Item = (&'s Object, bool)> {
-    let selector = json!({"matchLabels": service.at("/spec/selector")});
+    let selector = json!({"matchLabels": service.pod_selector()});
     let pods = store.list(Kind::POD).filter(move |pod| {
-        service.fields("/spec/selector").next().is_some()
+        service.has_pod_selector()
             && pod.key.namespace == service.key.namespace
             && selects(&selector, pod)
     });
@@ -100,17 +104,16 @@ impl Host<'_> {
             let domain = format!("{service}.{namespace}.svc.cluster.local");
             let record = |pod: &Object| {
                 let own = pod
-                    .at("/spec/hostname")
-                    .as_str()
-                    .filter(|_| pod.text("/spec/subdomain") == service);
+                    .hostname()
+                    .filter(|_| pod.subdomain().unwrap_or_default() == service);
                 (host.is_none() || host == own).then(|| {
                     (
-                        pod.text("/status/podIP").into(),
+                        pod.pod_ip().unwrap_or_default().into(),
                         own.map_or(domain.clone(), |it| format!("{it}.{domain}")),
                     )
                 })
             };
-            return Ok(match (object.text("/spec/clusterIP"), host) {
+            return Ok(match (object.cluster_ip(), host) {
                 ("", _) => break,
                 ("None", _) => self.endpoints(object).filter_map(record).collect(),
                 (address, None) => vec![(address.into(), domain)],
@@ -209,9 +212,9 @@ impl Host<'_> {
             Listener::Unreachable
         };
         let service = self.store.list(Kind::SERVICE).find_map(|service| {
-            let is_own = (is_inside && service.text("/spec/clusterIP") == address)
-                || service.text("/status/loadBalancer/ingress/0/ip") == address;
-            let mut entries = service.items("/spec/ports").iter();
+            let is_own =
+                (is_inside && service.cluster_ip() == address) || service.external_ip() == address;
+            let mut entries = service.service_ports().iter();
             Some((
                 service,
                 entries.find(|it| {
@@ -226,7 +229,7 @@ impl Host<'_> {
                 let pod = endpoints[choice
                     .checked_rem(endpoints.len() as u64)
                     .ok_or(Listener::Refused)? as usize];
-                (pod.text("/status/podIP"), target_port(entry, pod))
+                (pod.pod_ip().unwrap_or_default(), target_port(entry, pod))
             }
             None if is_inside => (address, port),
             None => return Err(nobody),

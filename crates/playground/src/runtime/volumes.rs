@@ -9,8 +9,10 @@ use super::mounts::{Binding, template};
 use super::{Place, Runtime, to_unix};
 use crate::json::JsonExt;
 use crate::limits;
+use crate::objects::values::bytes;
+use crate::objects::volume::csi_source;
+use crate::objects::{PodSpecExt, ResourceExt, volume};
 use crate::seeds::hash;
-use crate::store::validate::{containers, csi_source};
 use crate::store::{Kind, Object, Store};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -96,13 +98,6 @@ impl Source {
     }
 }
 
-/// Returns a size in bytes, which saturates.
-pub(crate) fn bytes(size: &Quantity) -> u64 {
-    size.value()
-        .and_then(|it| it.try_into().ok())
-        .unwrap_or(u64::MAX)
-}
-
 fn node_disk(world: &World, node: NodeId) -> Rc<str> {
     world
         .node(node)
@@ -154,7 +149,7 @@ impl Runtime {
                 return Disk::new(&device, if is_xfs { "xfs" } else { "ext4" }, size, root);
             }
             let has_quota = !driver_name.contains("nfs") && !driver_name.starts_with("efs");
-            let attributes = object.at("/spec/csi/volumeAttributes");
+            let attributes = object.at(volume::CSI_ATTRIBUTES);
             let (device, mode) = match ["/ip", "/volume"].map(|it| attributes.text(it)) {
                 ["", _] | [_, ""] => (format!("{driver_name}:/{}", object.key.name), 0o777),
                 [server, share] => (format!("{server}:/{share}"), 0o755),
@@ -396,11 +391,12 @@ impl Runtime {
         };
         let (pod, mut locations) = (&sandbox.pod, BTreeMap::new());
         let uses = |list: &str, name: &str| {
-            containers(&pod["spec"])
+            pod.spec()
+                .all_containers()
                 .flat_map(|it| it[list].items(""))
                 .any(|it| it["name"] == name)
         };
-        for volume in pod.items("/spec/volumes") {
+        for volume in pod.spec().volumes() {
             let name = volume.text("/name");
             let location = match sandbox.volumes.as_ref().and_then(|it| it.get(name)) {
                 _ if !uses("volumeMounts", name) && !uses("volumeDevices", name) => continue,
@@ -497,7 +493,8 @@ impl Runtime {
         }
         let limits = sandbox
             .pod
-            .items("/spec/containers")
+            .spec()
+            .containers()
             .iter()
             .map(|it| it.text("/resources/limits/ephemeral-storage"));
         let limit = limits
@@ -1067,7 +1064,7 @@ impl Mounter<'_> {
 
     /// Gives the files to the pod's `fsGroup`.
     fn apply_fs_group(&mut self, mount: &Mount) {
-        let context = self.pod.at("/spec/securityContext");
+        let context = self.pod.spec().security_context();
         let (Some(gid), Some(disk)) = (
             context["fsGroup"].as_u64(),
             self.runtime.disks.get_mut(&mount.disk),

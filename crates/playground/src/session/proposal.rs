@@ -3,6 +3,7 @@
 use super::Session;
 use crate::challenge::data;
 use crate::json::JsonExt;
+use crate::objects::{PodSpecExt, ResourceExt, WorkloadExt};
 use crate::runtime::is_database;
 use crate::store::{Kind, Object};
 use crate::{Cluster, Inode, has_rows, limits};
@@ -75,14 +76,14 @@ pub(super) fn propose(session: &Session, start: &Cluster) -> (Vec<String>, Vec<P
 
 /// Returns the arguments with which kubectl finds something in the namespace of an object.
 fn target(object: &Object, name: &str) -> String {
-    match object.text("/metadata/namespace") {
+    match object.namespace() {
         "default" => name.into(),
         namespace => format!("{name} -n {namespace}"),
     }
 }
 
 fn is_application(object: &Object) -> bool {
-    object.text("/metadata/namespace") != "kube-system"
+    object.namespace() != "kube-system"
 }
 
 fn ready_checks(cluster: &Cluster, lang: Lang) -> Vec<Proposal> {
@@ -94,14 +95,14 @@ fn ready_checks(cluster: &Cluster, lang: Lang) -> Vec<Proposal> {
     let mut checks = Vec::new();
     for (kind, resource) in kinds {
         for object in cluster.store.list(kind).filter(|it| is_application(it)) {
-            let name = format!("{resource}/{}", object.text("/metadata/name"));
-            let (target, replicas) = (target(object, &name), object.count("/spec/replicas"));
+            let name = format!("{resource}/{}", object.name());
+            let (target, replicas) = (target(object, &name), object.replicas());
             let command = if replicas > 0 {
                 format!(
                     "kubectl rollout status {target} --timeout=1s\n\
                          test \"$(kubectl get {target} -o jsonpath='{{.status.readyReplicas}}')\" -ge {replicas}"
                 )
-            } else if stays_up(object) && object.items("/metadata/ownerReferences").is_empty() {
+            } else if stays_up(object) && object.owner_references().is_empty() {
                 format!("kubectl wait {target} --for=condition=Ready --timeout=1s")
             } else {
                 continue;
@@ -128,12 +129,12 @@ fn data_mounts(pod: &Object) -> Vec<(String, &Value)> {
     let owner = pod.at("/metadata/ownerReferences/0");
     let name = match (owner.text("/kind"), owner.text("/name").rsplit_once('-')) {
         ("ReplicaSet", Some((deployment, _))) => &format!("deployment/{deployment}"),
-        ("" | "StatefulSet", _) if stays_up(pod) => pod.text("/metadata/name"),
+        ("" | "StatefulSet", _) if stays_up(pod) => pod.name(),
         // Its name would not outlast it.
         _ => return Vec::new(),
     };
     let holds_data = |mount: &&Value| {
-        pod.items("/spec/volumes").iter().any(|it| {
+        pod.spec().volumes().iter().any(|it| {
             it.text("/name") == mount.text("/name")
                 && ["persistentVolumeClaim", "emptyDir", "nfs"]
                     .iter()
@@ -148,7 +149,7 @@ fn data_mounts(pod: &Object) -> Vec<(String, &Value)> {
 }
 
 fn stays_up(pod: &Object) -> bool {
-    pod.text("/spec/restartPolicy") == "Always"
+    pod.spec().restart_policy() == "Always"
 }
 
 /// Proposes the check that a full disk or a wrong owner fails.

@@ -2,13 +2,16 @@
 //!
 //! Source: Kubernetes v1.34 `pkg/controller/garbagecollector` and `pkg/controller/namespace`.
 
-use super::{DeleteOptions, Kind, OWNERS, Object, Propagation, Store};
+use super::{DeleteOptions, Kind, Object, Propagation, Store};
 use crate::json::{JsonExt, non_empty};
+use crate::objects::{ResourceExt, meta};
 use crate::typos::real_names;
 use serde_json::Value;
 
 pub(super) const FOREGROUND: &str = "foregroundDeletion";
 pub(super) const ORPHAN: &str = "orphan";
+/// What keeps a namespace until its contents are gone.
+pub(super) const NAMESPACE_FINALIZERS: &str = "/spec/finalizers";
 
 /// Returns whether the deletion of an object waits for that of its dependents.
 fn is_waiting(object: &Object) -> bool {
@@ -28,7 +31,7 @@ impl Store {
             for object in &objects {
                 if object.is_terminating() {
                     self.finalize(object, &objects);
-                } else if object.at(OWNERS).is_array() {
+                } else if object.at(meta::OWNER_REFERENCES).is_array() {
                     self.check_owners(object, &objects);
                 }
             }
@@ -42,7 +45,7 @@ impl Store {
         let Some(object) = self.get(&object.key).cloned() else {
             return;
         };
-        let references = object.items(OWNERS);
+        let references = object.owner_references();
         let is_resolvable = |it: &Value| match Kind::new(it.text("/kind")) {
             _ if Kind::all().all(|kind| it["apiVersion"] != kind.info().api_version) => false,
             Some(kind) => object.key.kind.is_namespaced() || !kind.is_namespaced(),
@@ -54,7 +57,7 @@ impl Store {
         let is_solid = |it: &&Value| self.owner(&object, it).is_some_and(|it| !is_waiting(it));
         let solid = Vec::from_iter(references.iter().filter(is_solid).cloned());
         if !solid.is_empty() {
-            return self.set(&object.key, [(OWNERS, solid.into())]);
+            return self.set(&object.key, [(meta::OWNER_REFERENCES, solid.into())]);
         }
         if object.key.check_delete().is_err() {
             return;
@@ -89,23 +92,29 @@ impl Store {
             for dependent in objects.iter().filter(|it| it.is_owned_by(owner)) {
                 // Another owner may have orphaned it in this pass.
                 let current = self.get(&dependent.key).unwrap_or(dependent).clone();
-                let others = current.items(OWNERS).iter().filter(|it| !is_reference(it));
-                self.set(&dependent.key, [(OWNERS, non_empty(others.cloned()))]);
+                let others = current
+                    .owner_references()
+                    .iter()
+                    .filter(|it| !is_reference(it));
+                self.set(
+                    &dependent.key,
+                    [(meta::OWNER_REFERENCES, non_empty(others.cloned()))],
+                );
             }
-            self.set_finalizer(&owner.key, ORPHAN, false);
+            self.remove_finalizer(&owner.key, ORPHAN);
         }
         let is_blocking =
             |reference: &Value| is_reference(reference) && reference["blockOwnerDeletion"] == true;
         if owner.has_finalizer(FOREGROUND)
             && !objects
                 .iter()
-                .flat_map(|it| it.items(OWNERS))
+                .flat_map(|it| it.owner_references())
                 .any(is_blocking)
         {
-            self.set_finalizer(&owner.key, FOREGROUND, false);
+            self.remove_finalizer(&owner.key, FOREGROUND);
         }
         if owner.key.kind == Kind::NAMESPACE {
-            self.set(&owner.key, [("/status/phase", "Terminating".into())]);
+            self.set(&owner.key, [(meta::PHASE, "Terminating".into())]);
             let contents = Vec::from_iter(
                 objects
                     .iter()
@@ -121,7 +130,7 @@ impl Store {
             }
             if contents.is_empty() {
                 self.expire(Kind::EVENT, |event| event.key.namespace == owner.key.name);
-                self.set(&owner.key, [("/spec/finalizers", Value::Null)]);
+                self.set(&owner.key, [(NAMESPACE_FINALIZERS, Value::Null)]);
             }
         }
     }

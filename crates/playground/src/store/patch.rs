@@ -4,9 +4,9 @@
 
 use super::Object;
 use super::schema::{Field, Type};
-use super::validate::LAST_APPLIED;
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
+use crate::objects::meta;
 use json_patch::{AddOperation, PatchOperation, ReplaceOperation};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -14,7 +14,7 @@ use tsunagu_i18n::localized;
 
 /// Merges a manifest into an object, and removes what only the previous manifest had.
 pub(crate) fn apply(live: &Object, manifest: &Value) -> Result<Value> {
-    let last_applied = live.text(LAST_APPLIED).parse().unwrap_or_default();
+    let last_applied = live.text(meta::LAST_APPLIED).parse().unwrap_or_default();
     merge(&root(live), live, Some(&last_applied), manifest)
 }
 

@@ -1,4 +1,6 @@
 use super::*;
+use crate::objects::meta;
+use serde_json::json;
 
 fn yaml(text: &str) -> Value {
     crate::yaml::parse(text).expect(text)
@@ -62,7 +64,7 @@ fn a_deletion_propagates_and_waits_for_finalizers() {
             },
         );
         assert_eq!(remaining(&mut store), held);
-        store.set_finalizer(&key("c"), "x/y", false);
+        store.remove_finalizer(&key("c"), "x/y");
         assert_eq!(remaining(&mut store), released);
     }
 }
@@ -141,7 +143,7 @@ fn lists_merge_by_their_keys() {
         ),
         ("{args: [x]}", "{}", "args", "null"),
     ] {
-        live.set(validate::LAST_APPLIED, pod(last_applied).to_string());
+        live.set(meta::LAST_APPLIED, pod(last_applied).to_string());
         let merge = if last_applied == "null" {
             patch::strategic
         } else {

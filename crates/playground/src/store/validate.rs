@@ -13,59 +13,17 @@ mod rules;
 mod tests;
 
 pub(crate) use decode::{check_manifests, parse_manifests, remove_unknown_fields};
-pub(crate) use defaults::{HEALTH_PORT, generate_selector, needs_health_port, normalize};
+pub(crate) use defaults::{generate_selector, normalize};
 pub(crate) use quotas::quota_status;
 
 use super::kind::{Update, dotted};
 use super::{Key, Kind, Object, SYSTEM_FIELDS, Store, Verb};
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
+use crate::objects::{ResourceExt, WorkloadExt, meta, service};
 use rules::Errors;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-
-/// The in-tree disks, each with the field of its ID and the CSI driver that has replaced it.
-pub(crate) const MIGRATED_DISKS: [(&str, &str, &str); 4] = [
-    ("awsElasticBlockStore", "volumeID", "ebs.csi.aws.com"),
-    ("azureDisk", "diskURI", "disk.csi.azure.com"),
-    ("cinder", "volumeID", "cinder.csi.openstack.org"),
-    ("gcePersistentDisk", "pdName", "pd.csi.storage.gke.io"),
-];
-
-/// The annotation in which `kubectl apply` keeps the manifest.
-pub(crate) const LAST_APPLIED: &str =
-    "/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration";
-
-/// The lists of containers in the spec of a pod, in the order in which they start.
-pub(crate) const CONTAINER_LISTS: [&str; 2] = ["initContainers", "containers"];
-
-/// Returns the containers in the spec of a pod, in the order in which they start.
-pub(crate) fn containers(pod: &Value) -> impl Iterator<Item = &Value> {
-    CONTAINER_LISTS.iter().flat_map(|list| pod[list].items(""))
-}
-
-/// Returns the name of an image without its registry, and its tag or digest.
-pub(crate) fn parse_image(image: &str) -> (&str, &str) {
-    let name = image.rsplit('/').next().unwrap_or_default();
-    name.split_once([':', '@']).unwrap_or((name, ""))
-}
-
-/// Returns the CSI source in the spec of a PV, or the one to which Kubernetes migrates its disk.
-pub(crate) fn csi_source(spec: &Value) -> Option<Value> {
-    let migrated = MIGRATED_DISKS.iter().find(|it| spec[it.0].is_object());
-    let Some((field, handle, driver)) = migrated else {
-        return spec.get("csi").cloned();
-    };
-    let disk = &spec[field];
-    let id = disk[handle].text("");
-    let id = id
-        .strip_prefix("aws://")
-        .and_then(|it| it.rsplit('/').next())
-        .unwrap_or(id);
-    Some(
-        json!({"driver": driver, "volumeHandle": id, "fsType": disk["fsType"], "readOnly": disk["readOnly"] == true}),
-    )
-}
 
 impl Key {
     /// Validates a request to delete an object, from a user or from the garbage collector.
@@ -85,7 +43,7 @@ impl Key {
 impl Store {
     /// Validates a request to create an object, and returns the object without its UID.
     pub(crate) fn check_create(&self, key: &Key, mut manifest: Value) -> Result<Object> {
-        let prefix = manifest.text("/metadata/generateName");
+        let prefix = manifest.text(meta::GENERATE_NAME);
         let key = &match &*key.name {
             "" if !prefix.is_empty() => self.generate_name(key, prefix),
             _ => key.clone(),
@@ -139,7 +97,7 @@ impl Store {
     pub(crate) fn check_update(&self, key: &Key, mut manifest: Value) -> Result<Object> {
         key.kind.require(Verb::Update)?;
         let old = self.get(key).ok_or_else(|| key.not_found())?;
-        let name = manifest.text("/metadata/name");
+        let name = manifest.name();
         if name != &*key.name {
             return Err(Error::server(
                 "BadRequest",
@@ -149,15 +107,13 @@ impl Store {
                 ),
             ));
         }
-        if key.kind.is_namespaced()
-            && !["", &key.namespace].contains(&manifest.text("/metadata/namespace"))
-        {
+        if key.kind.is_namespaced() && !["", &key.namespace].contains(&manifest.namespace()) {
             return Err(Error::server(
                 "BadRequest",
                 "the namespace of the provided object does not match the namespace sent on the request",
             ));
         }
-        if ["/metadata/uid", "/metadata/resourceVersion"]
+        if [meta::UID, meta::RESOURCE_VERSION]
             .iter()
             .any(|it| ![old.text(it), ""].contains(&manifest.text(it)))
         {
@@ -204,11 +160,7 @@ fn find_errors(kind: Kind, manifest: &Value) -> Errors {
     errors.check("object", manifest, "");
     errors.check_all(kind.schema(), manifest, "");
     if let Some(pod) = &kind.info().pod_spec {
-        errors.check_mounts(
-            manifest.at(pod),
-            manifest.items("/spec/volumeClaimTemplates"),
-            &dotted(pod),
-        );
+        errors.check_mounts(manifest.at(pod), manifest.claim_templates(), &dotted(pod));
     }
     errors
 }
@@ -216,11 +168,8 @@ fn find_errors(kind: Kind, manifest: &Value) -> Errors {
 /// Checks that an update neither starts a deletion nor changes its grace period.
 fn find_deletion_errors(old: &Object, new: &Value) -> Errors {
     let mut errors = Errors::default();
-    let timestamp = (!old.is_terminating()).then_some("/metadata/deletionTimestamp");
-    for field in timestamp
-        .into_iter()
-        .chain(["/metadata/deletionGracePeriodSeconds"])
-    {
+    let timestamp = (!old.is_terminating()).then_some(meta::DELETION_TIMESTAMP);
+    for field in timestamp.into_iter().chain([meta::DELETION_GRACE_PERIOD]) {
         if ![&Value::Null, old.at(field)].contains(&new.at(field)) {
             errors.invalid(&dotted(field), new.at(field), "field is immutable");
         }
@@ -240,7 +189,7 @@ fn report(key: &Key, errors: Errors) -> Result {
 
 /// Checks each changed field against the `updates` in `kinds.yaml`.
 fn check_changes(old: &Object, new: &Value, errors: &mut Errors) {
-    let mut finalizers = new.items("/metadata/finalizers").iter();
+    let mut finalizers = new.finalizers().iter();
     if old.is_terminating() && !finalizers.all(|it| old.has_finalizer(it.text(""))) {
         errors.add(
             "metadata.finalizers",
@@ -255,7 +204,7 @@ fn check_changes(old: &Object, new: &Value, errors: &mut Errors) {
             );
         }
     }
-    for field in ["/spec/clusterIP", "/spec/clusterIPs/0"] {
+    for field in [service::CLUSTER_IP, "/spec/clusterIPs/0"] {
         let (old, new) = (old.at(field), new.at(field));
         if old.is_string() && new.is_string() && old != new {
             errors.invalid(

@@ -4,6 +4,7 @@ use super::{Builder, Resource, check_unread};
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::kubectl::create::env_lines;
+use crate::objects::meta;
 use crate::store::schema::Type;
 use crate::store::{Key, Kind};
 use base64::Engine;
@@ -47,7 +48,7 @@ impl Generator {
         let (name, is_secret) = (&self.name, kind == Kind::SECRET);
         let mut manifest =
             json!({"apiVersion": "v1", "kind": kind.name(), "metadata": {"name": name}});
-        manifest.set("/metadata/namespace", self.namespace.clone());
+        manifest.set(meta::NAMESPACE, self.namespace.clone());
         manifest.set(
             "/type",
             self.r#type.as_deref().or(is_secret.then_some("Opaque")),
@@ -152,7 +153,7 @@ pub(super) fn append_hashes(resources: &mut [Resource]) -> Result {
     for resource in resources.iter_mut().filter(|it| it.needs_hash) {
         let key = resource.key();
         let name = format!("{}-{}", key.name, hash(&resource.manifest));
-        resource.manifest.set("/metadata/name", &*name);
+        resource.manifest.set(meta::NAME, &*name);
         names.insert(key, name);
     }
     // kustomize does not know the fields of custom kinds.
@@ -160,7 +161,7 @@ pub(super) fn append_hashes(resources: &mut [Resource]) -> Result {
         let (key, manifest) = (resource.key(), &mut resource.manifest);
         // It would follow some of the names in these fields.
         let field = match key.kind.name() {
-            "Ingress" => "/metadata/annotations",
+            "Ingress" => meta::ANNOTATIONS,
             "StorageClass" => "/parameters",
             _ => "/rules",
         };

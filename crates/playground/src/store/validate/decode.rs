@@ -7,6 +7,7 @@ use super::{find_errors, normalize};
 use crate::error::{Error, Result, check_size};
 use crate::json::{JsonExt, plain};
 use crate::limits;
+use crate::objects::{ResourceExt, meta};
 use crate::store::schema::{Shape, Type};
 use crate::store::{Key, Kind};
 use base64::engine::{GeneralPurpose, GeneralPurposeConfig};
@@ -28,8 +29,7 @@ pub(crate) fn parse_manifests(
 ) -> Result<Vec<(Key, Value)>> {
     let mut objects = Vec::new();
     read(file, text, &mut |kind, manifest, _| {
-        let own = Some(manifest.text("/metadata/namespace"))
-            .filter(|own| !own.is_empty() && kind.is_namespaced());
+        let own = Some(manifest.namespace()).filter(|own| !own.is_empty() && kind.is_namespaced());
         if let Some((own, flag)) = own.zip(namespace).filter(|(own, flag)| own != flag) {
             return Err(Error::client(format!(
                 "the namespace from the provided object \"{own}\" does not match the \
@@ -37,10 +37,7 @@ pub(crate) fn parse_manifests(
             )));
         }
         let namespace = own.or(namespace).unwrap_or(default_namespace);
-        objects.push((
-            kind.key(namespace, manifest.text("/metadata/name")),
-            manifest,
-        ));
+        objects.push((kind.key(namespace, manifest.name()), manifest));
         Ok(())
     })?;
     Ok(objects)
@@ -49,13 +46,7 @@ pub(crate) fn parse_manifests(
 /// Fails with the line of the first mistake that would keep any cluster from creating the objects.
 pub(crate) fn check_manifests(file: &str, text: &str) -> Result {
     read(file, text, &mut |kind, mut manifest, locate| {
-        let key = kind.key(
-            "",
-            manifest
-                .at("/metadata/name")
-                .as_str()
-                .unwrap_or("generated"),
-        );
+        let key = kind.key("", manifest.at(meta::NAME).as_str().unwrap_or("generated"));
         normalize(&key, &mut manifest);
         match find_errors(kind, &manifest).messages.first() {
             Some(message) => Err(locate(
@@ -89,7 +80,7 @@ fn read(
                 Error::client(format!("{file}:{line}: {reason}"))
             };
             let kind = kind_of(manifest, &locate)?;
-            let key = kind.key("", manifest.text("/metadata/name"));
+            let key = kind.key("", manifest.name());
             if let Some((path, owner)) = decode(&key, &mut manifest.clone(), &locate)?.first() {
                 let error = locate(
                     path,

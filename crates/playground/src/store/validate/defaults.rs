@@ -2,18 +2,20 @@
 
 use super::decode::{decode_base64, zero};
 use super::rules::{compare, set_defaults};
-use super::{CONTAINER_LISTS, containers, items_mut, limit_ranges};
+use super::{items_mut, limit_ranges};
 use crate::json::{JsonExt, non_empty, plain};
+use crate::objects::pod::CONTAINER_LISTS;
+use crate::objects::{
+    ClassExt, PodSpecExt, ResourceExt, ServiceExt, StorageExt, claim, meta, pod, service,
+};
 use crate::store::schema::{Shape, Type};
-use crate::store::{Key, Kind, Store, class_name, is_default_class};
+use crate::store::{Key, Kind, Store};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 use std::cmp::Ordering;
 use tsunagu_model::cluster::{Quantity, Taint};
 use tsunagu_printer::yaml::remove_nulls;
-
-pub(crate) const HEALTH_PORT: &str = "/spec/healthCheckNodePort";
 
 /// The precisions of quantities, as powers of ten.
 const MILLI: i8 = -3;
@@ -24,9 +26,9 @@ pub(crate) fn normalize(key: &Key, manifest: &mut Value) {
     remove_nulls(manifest);
     manifest.set("/apiVersion", key.kind.info().api_version.as_str());
     manifest.set("/kind", key.kind.name());
-    manifest.set("/metadata/name", &*key.name);
+    manifest.set(meta::NAME, &*key.name);
     manifest.set(
-        "/metadata/namespace",
+        meta::NAMESPACE,
         key.kind.is_namespaced().then_some(&*key.namespace),
     );
     visit(key.kind.schema(), manifest);
@@ -45,10 +47,10 @@ pub(crate) fn normalize(key: &Key, manifest: &mut Value) {
         }
         Kind::SERVICE => {
             let address = manifest
-                .at("/spec/clusterIP")
+                .at(service::CLUSTER_IP)
                 .as_str()
                 .map(|it| json!([it]));
-            manifest.set_default("/spec/clusterIPs", address);
+            manifest.set_default(service::CLUSTER_IPS, address);
         }
         // The API server prints this field as null if it is empty.
         kind if kind.schema().field("rules").is_some() => {
@@ -119,7 +121,7 @@ fn visit_struct(ty: Type, value: &mut Value) {
 
 /// Adds what a pod gets, but a template does not.
 fn set_pod_defaults(pod: &mut Value) {
-    let uses_host_network = pod.at("/spec/hostNetwork") == true;
+    let uses_host_network = pod.spec().uses_host_network();
     for list in CONTAINER_LISTS {
         for container in items_mut(pod, &format!("/spec/{list}")) {
             for (name, limit) in container.at("/resources").clone().fields("/limits") {
@@ -140,7 +142,7 @@ fn set_pod_defaults(pod: &mut Value) {
 /// Source: `mutatePodAffinity` and `mutateTopologySpreadConstraints` in `pkg/registry/core/pod`.
 pub(super) fn merge_label_keys(pod: &mut Value) {
     const EXPRESSIONS: &str = "/labelSelector/matchExpressions";
-    let labels = pod.at("/metadata/labels").clone();
+    let labels = pod.at(meta::LABELS).clone();
     let merge = |term: &mut Value| {
         let mut expressions = term.items(EXPRESSIONS).to_vec();
         for (list, operator) in [("/matchLabelKeys", "In"), ("/mismatchLabelKeys", "NotIn")] {
@@ -165,7 +167,7 @@ pub(super) fn merge_label_keys(pod: &mut Value) {
 }
 
 pub(super) fn qos_class(pod: &Value) -> &'static str {
-    let amounts = containers(pod).flat_map(|it| {
+    let amounts = pod.all_containers().flat_map(|it| {
         ["cpu", "memory"]
             .map(|name| ["requests", "limits"].map(|field| &it["resources"][field][name]))
     });
@@ -183,7 +185,7 @@ pub(super) fn qos_class(pod: &Value) -> &'static str {
 }
 
 fn add_default_tolerations(pod: &mut Value) {
-    let mut tolerations = pod.items("/spec/tolerations").to_vec();
+    let mut tolerations = pod.spec().tolerations().to_vec();
     for key in [Taint::NOT_READY, Taint::UNREACHABLE] {
         if !tolerations.iter().any(|it| {
             [key, ""].contains(&it.text("/key")) && ["NoExecute", ""].contains(&it.text("/effect"))
@@ -196,22 +198,22 @@ fn add_default_tolerations(pod: &mut Value) {
             }));
         }
     }
-    pod.set("/spec/tolerations", tolerations);
+    pod.set(pod::TOLERATIONS, tolerations);
 }
 
 /// Gives a new PVC without a class the newest default, as the `DefaultStorageClass` plugin does.
 pub(super) fn set_default_class(store: &Store, claim: &mut Value) {
-    let classes = store.list(Kind::CLASS).filter(|it| is_default_class(it));
-    let newest = classes.max_by_key(|it| (it.time("/metadata/creationTimestamp"), it.version()));
-    if class_name(claim).is_none() {
-        claim.set_default("/spec/storageClassName", newest.map(|it| &*it.key.name));
+    let classes = store.list(Kind::CLASS).filter(|it| it.is_default_class());
+    let newest = classes.max_by_key(|it| (it.created_at(), it.resource_version()));
+    if claim.class_name().is_none() {
+        claim.set_default(claim::CLASS_NAME, newest.map(|it| &*it.key.name));
     }
 }
 
 /// Labels the pods of a new Job with its name and its UID, and selects them.
 pub(crate) fn generate_selector(job: &mut Value, name: &str, uid: &str) {
     const LABELS: &str = "/spec/template/metadata/labels";
-    let shares_labels = job.at("/metadata/labels") == job.at(LABELS);
+    let shares_labels = job.at(meta::LABELS) == job.at(LABELS);
     for prefix in ["", "batch.kubernetes.io~1"] {
         job.set(&format!("{LABELS}/{prefix}job-name"), name);
         job.set(&format!("{LABELS}/{prefix}controller-uid"), uid);
@@ -221,21 +223,15 @@ pub(crate) fn generate_selector(job: &mut Value, name: &str, uid: &str) {
         uid,
     );
     if shares_labels {
-        job.set("/metadata/labels", job.at(LABELS).clone());
+        job.set(meta::LABELS, job.at(LABELS).clone());
     }
-}
-
-/// Returns whether the load balancer of a Service has to ask each node if it has any of the pods.
-pub(crate) fn needs_health_port(service: &Value) -> bool {
-    service.at("/spec/type") == "LoadBalancer"
-        && service.at("/spec/externalTrafficPolicy") == "Local"
 }
 
 /// Keeps what was allocated to a Service, and drops what only its old type could have.
 ///
 /// Source: `patchAllocatedValues` and `dropTypeDependentFields` in `pkg/registry/core/service`.
 pub(super) fn carry_over_service(old: &Value, new: &mut Value) {
-    let kind = new.text("/spec/type").to_owned();
+    let kind = new.service_type().to_owned();
     let (has_address, has_node_ports) = (
         kind != "ExternalName",
         kind == "NodePort" || kind == "LoadBalancer",
@@ -248,8 +244,8 @@ pub(super) fn carry_over_service(old: &Value, new: &mut Value) {
         }
     };
     for field in [
-        "/spec/clusterIP",
-        "/spec/clusterIPs",
+        service::CLUSTER_IP,
+        service::CLUSTER_IPS,
         "/spec/ipFamilies",
         "/spec/ipFamilyPolicy",
     ] {
@@ -261,14 +257,14 @@ pub(super) fn carry_over_service(old: &Value, new: &mut Value) {
         "/spec/allocateLoadBalancerNodePorts",
         kind == "LoadBalancer",
     );
-    let has_health_port = needs_health_port(new);
-    carry(old, new, HEALTH_PORT, has_health_port);
+    let has_health_port = new.needs_health_port();
+    carry(old, new, service::HEALTH_PORT, has_health_port);
     if !has_node_ports && (!has_address || new.items("/spec/externalIPs").is_empty()) {
-        carry(old, new, "/spec/externalTrafficPolicy", false);
+        carry(old, new, service::TRAFFIC_POLICY, false);
     }
-    for port in items_mut(new, "/spec/ports") {
+    for port in items_mut(new, service::PORTS) {
         let is_same = |it: &&Value| it.text("/name") == port.text("/name");
-        if let Some(old) = old.items("/spec/ports").iter().find(is_same) {
+        if let Some(old) = old.service_ports().iter().find(is_same) {
             carry(old, port, "/nodePort", has_node_ports);
         }
     }

@@ -3,11 +3,13 @@
 //! Source: Kubernetes v1.34 `plugin/pkg/admission/limitranger`.
 
 use super::defaults::qos_class;
+use super::items_mut;
 use super::rules::{Errors, compare};
-use super::{containers, items_mut};
 use crate::error::Result;
 use crate::json::{JsonExt, plain};
-use crate::store::{Key, Kind, Object, Store, format_resource, milli_value};
+use crate::objects::PodSpecExt;
+use crate::objects::values::{format_resource, milli_value};
+use crate::store::{Key, Kind, Object, Store};
 use serde_json::{Value, json};
 use std::cmp::Ordering;
 use tsunagu_manifests::pod::PodConstraints;
@@ -99,7 +101,9 @@ fn bounded_resources(object: &Object, subject: &str) -> Vec<Value> {
         (Kind::CLAIM, "PersistentVolumeClaim") => {
             vec![json!({"requests": object.at("/spec/resources/requests")})]
         }
-        (Kind::POD, "Container") => containers(object.pod_spec())
+        (Kind::POD, "Container") => object
+            .pod_spec()
+            .all_containers()
             .map(|it| it["resources"].clone())
             .collect(),
         (Kind::POD, "Pod") => {

@@ -2,10 +2,11 @@
 //!
 //! Source: Kubernetes v1.34 `pkg/quota/v1/evaluator/core` and `plugin/resourcequota`.
 
-use super::containers;
 use crate::error::Result;
 use crate::json::JsonExt;
-use crate::store::{Kind, Object, Store, class_name, format_resource, milli_value};
+use crate::objects::values::{format_resource, milli_value};
+use crate::objects::{ClaimExt, PodExt, PodSpecExt, ServiceExt, StorageExt};
+use crate::store::{Kind, Object, Store};
 use crate::typos::real_names;
 use serde_json::{Value, json};
 use tsunagu_manifests::pod::PodConstraints;
@@ -61,8 +62,8 @@ fn usage(store: &Store, quota: &Object, object: &Object) -> Option<ResourceList>
         }
         _ if !scopes.is_empty() => return None,
         Kind::CLAIM => {
-            let size = milli_value(object.at("/spec/resources/requests/storage"))?;
-            let class = class_name(object).unwrap_or_default();
+            let size = milli_value(object.requested_storage())?;
+            let class = object.class_name().unwrap_or_default();
             for (name, amount) in [("persistentvolumeclaims", ONE), ("requests.storage", size)] {
                 amounts.set(name, amount);
                 amounts.set(&[class, PER_CLASS, name].concat(), amount);
@@ -74,7 +75,7 @@ fn usage(store: &Store, quota: &Object, object: &Object) -> Option<ResourceList>
             if is_balanced || object.at("/spec/type") == "NodePort" {
                 amounts.set(
                     "services.nodeports",
-                    object.items("/spec/ports").len() as u64 * ONE,
+                    object.service_ports().len() as u64 * ONE,
                 );
             }
         }
@@ -149,8 +150,10 @@ fn check_specified(quota: &Object, pod: &Object) -> Result {
     let mut missing = Vec::new();
     for (name, _) in quota.fields("/spec/hard") {
         if let Some((list, resource @ ("cpu" | "memory"))) = long_name(name).split_once('.') {
-            let lacking =
-                containers(pod.pod_spec()).filter(|it| it["resources"][list][resource].is_null());
+            let lacking = pod
+                .pod_spec()
+                .all_containers()
+                .filter(|it| it["resources"][list][resource].is_null());
             let mut names = Vec::from_iter(lacking.map(|it| it.text("/name")));
             names.sort_unstable();
             missing.extend((!names.is_empty()).then(|| format!("{name} for: {}", names.join(","))));

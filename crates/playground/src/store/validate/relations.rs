@@ -1,11 +1,12 @@
 //! The checks that `rules.txt` cannot express, mostly because they relate several lists or maps.
 
 use super::rules::{Errors, compare, join};
-use super::{CONTAINER_LISTS, containers};
 use crate::json::{JsonExt, plain};
+use crate::objects::pod::CONTAINER_LISTS;
+use crate::objects::selector::selects;
+use crate::objects::{PodSpecExt, ResourceExt};
 use crate::schedule::Schedule;
 use crate::store::schema::Type;
-use crate::store::selects;
 use serde_json::{Value, json};
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
@@ -45,7 +46,7 @@ impl Errors {
             "PersistentVolumeSpec" | "Volume" => self.check_source(ty, value, path),
             "PodAffinityTerm" | "TopologySpreadConstraint" => self.check_label_keys(value, path),
             "PodSpec" => {
-                let ports = containers(value).flat_map(|it| it.items("/ports"));
+                let ports = value.all_containers().flat_map(|it| it.items("/ports"));
                 let ports = ports.filter(|it| it["hostPort"].is_number());
                 self.check_unique(
                     ports,
@@ -227,15 +228,13 @@ impl Errors {
 
     /// Checks that the containers of a pod use only its volumes and the templates of its owner.
     pub(super) fn check_mounts(&mut self, pod: &Value, claim_templates: &[Value], path: &str) {
-        let volumes = pod.items("/volumes").iter().map(|it| {
+        let volumes = pod.volumes().iter().map(|it| {
             (
                 it.text("/name"),
                 it["persistentVolumeClaim"].is_object() || it["ephemeral"].is_object(),
             )
         });
-        let templates = claim_templates
-            .iter()
-            .map(|it| (it.text("/metadata/name"), true));
+        let templates = claim_templates.iter().map(|it| (it.name(), true));
         let is_claim = BTreeMap::from_iter(volumes.chain(templates));
         for list in CONTAINER_LISTS {
             for (index, container) in pod[list].items("").iter().enumerate() {

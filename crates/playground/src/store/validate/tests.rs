@@ -125,6 +125,30 @@ fn the_fields_in_the_code_exist() {
 }
 
 #[test]
+fn the_fields_of_the_accessors_exist_in_their_kinds() {
+    for (module, types) in [
+        ("claim", "PersistentVolumeClaim"),
+        ("class", "StorageClass"),
+        ("node", "Node"),
+        ("pod", "Pod PodSpec"),
+        ("service", "Service"),
+        ("volume", "PersistentVolume"),
+        ("workload", "ControllerRevision Deployment StatefulSet"),
+    ] {
+        let path = format!("{}/src/objects/{module}.rs", env!("CARGO_MANIFEST_DIR"));
+        let code = read_code(Path::new(&path));
+        for [variable, path] in lookups(&code) {
+            let has_path = |name| !resolve(Type(name), path, "/[]\"").is_empty();
+            let is_own = ["", "self"].contains(&variable) && path.starts_with('/');
+            assert!(
+                !is_own || types.split(' ').any(has_path),
+                "{module}: {path}"
+            );
+        }
+    }
+}
+
+#[test]
 fn the_fields_in_kinds_yaml_exist() {
     let field = Regex::new(r"\.(metadata|spec|status)[.\w]*").expect("it is valid");
     for kind in Kind::all() {

@@ -1,0 +1,45 @@
+//! The values that a manifest may write as a number or as a string: `Quantity` and `IntOrString`.
+//!
+//! Source: Kubernetes v1.34 `apimachinery/pkg/api/resource` and `apimachinery/pkg/util/intstr`.
+
+use crate::json::plain;
+use serde_json::Value;
+use tsunagu_manifests::IntOrPercent;
+use tsunagu_model::cluster::Quantity;
+
+/// Reads a number of pods such as `1` or `25%`. A missing one is 0.
+pub(crate) fn int_or_percent(value: &Value) -> IntOrPercent {
+    plain(value).parse().unwrap_or(IntOrPercent::Int(0))
+}
+
+/// Reads a quantity such as `1Gi`, unless it is missing or malformed.
+pub(crate) fn quantity(value: &Value) -> Option<Quantity> {
+    Quantity::parse(&plain(value)).ok()
+}
+
+/// Reads a [`quantity`] in thousandths of its unit.
+pub(crate) fn milli_value(value: &Value) -> Option<u64> {
+    Some(quantity(value)?.milli_value())
+}
+
+/// Returns a size in bytes, which saturates.
+pub(crate) fn bytes(size: &Quantity) -> u64 {
+    size.value()
+        .and_then(|bytes| bytes.try_into().ok())
+        .unwrap_or(u64::MAX)
+}
+
+/// Formats thousandths of a resource's unit with a decimal or a binary suffix, whichever is
+/// shorter.
+pub(crate) fn format_resource(amount: u64) -> String {
+    let decimal = Quantity::parse(&format!("{amount}m")).ok();
+    let binary = amount
+        .is_multiple_of(1000)
+        .then(|| Quantity::from_bytes(amount / 1000));
+    binary
+        .into_iter()
+        .chain(decimal)
+        .map(|quantity| quantity.to_string())
+        .min_by_key(String::len)
+        .unwrap_or_default()
+}

@@ -1,0 +1,88 @@
+//! The kinds that create pods from a template, and the revisions in which they keep old templates.
+//!
+//! Source: Kubernetes v1.34 `api/apps/v1/types.go`.
+
+use super::{ResourceExt, meta};
+use crate::json::JsonExt;
+use serde_json::Value;
+
+pub(crate) const REPLICAS: &str = "/spec/replicas";
+pub(crate) const TEMPLATE: &str = "/spec/template";
+pub(crate) const PAUSED: &str = "/spec/paused";
+
+/// The annotation that `kubectl rollout history` shows.
+pub(crate) const CHANGE_CAUSE: &str = "/metadata/annotations/kubernetes.io~1change-cause";
+/// The annotation that numbers the ReplicaSets of a Deployment.
+pub(crate) const REVISION: &str = "/metadata/annotations/deployment.kubernetes.io~1revision";
+/// The label that ties a pod to its ControllerRevision.
+pub(crate) const REVISION_HASH: &str = "/metadata/labels/controller-revision-hash";
+/// The label that ties a pod to its ReplicaSet.
+pub(crate) const TEMPLATE_HASH: &str = "/metadata/labels/pod-template-hash";
+
+/// Reads a Deployment, a ReplicaSet, a StatefulSet, a DaemonSet, a Job or a warm pool.
+pub(crate) trait WorkloadExt: ResourceExt {
+    /// Returns the number of pods that it should have, or 0 unless it [scales](Self::is_scalable).
+    fn replicas(&self) -> u64 {
+        self.count(REPLICAS)
+    }
+
+    fn is_scalable(&self) -> bool {
+        self.at(REPLICAS).is_number()
+    }
+
+    /// Returns its `LabelSelector`, or null. A PodDisruptionBudget and a PVC have one too.
+    fn selector(&self) -> &Value {
+        self.at("/spec/selector")
+    }
+
+    fn template(&self) -> &Value {
+        self.at(TEMPLATE)
+    }
+
+    /// Returns the pod template of a workload or of one of its revisions, without the label that
+    /// has its hash, so that the two can be compared.
+    fn template_without_hash(&self) -> Value {
+        // A ControllerRevision wraps it in a patch.
+        let mut template = match self.at("/data") {
+            Value::Null => self.template().clone(),
+            patch => patch.template().clone(),
+        };
+        template.set(TEMPLATE_HASH, Value::Null);
+        if template.fields(meta::LABELS).next().is_none() {
+            template.set(meta::LABELS, Value::Null);
+        }
+        template
+    }
+
+    /// Returns the `volumeClaimTemplates` of a StatefulSet.
+    fn claim_templates(&self) -> &[Value] {
+        self.items("/spec/volumeClaimTemplates")
+    }
+
+    fn min_ready_seconds(&self) -> u64 {
+        self.count("/spec/minReadySeconds")
+    }
+
+    /// Returns whether the rollout of a Deployment is paused.
+    fn is_paused(&self) -> bool {
+        self.at(PAUSED) == true
+    }
+
+    /// Returns `RollingUpdate` or `OnDelete`, for a StatefulSet or a DaemonSet.
+    fn update_strategy(&self) -> &str {
+        self.text("/spec/updateStrategy/type")
+    }
+
+    /// Returns the settings of that strategy, or null.
+    fn rolling_update(&self) -> &Value {
+        self.at("/spec/updateStrategy/rollingUpdate")
+    }
+
+    /// Returns the number of a ReplicaSet or a ControllerRevision in the rollout history.
+    fn revision(&self) -> u64 {
+        let annotated = self.text(REVISION).parse();
+        annotated.unwrap_or(self.count("/revision"))
+    }
+}
+
+impl WorkloadExt for Value {}

@@ -1,0 +1,100 @@
+//! One version of an object: its key and its manifest.
+
+use super::{Key, Kind};
+use crate::json::JsonExt;
+use crate::objects::{PodExt, PodSpecExt, ResourceExt};
+use serde_json::{Value, json};
+use std::ops::Deref;
+use std::rc::Rc;
+
+/// One version of an object, which is cheap to clone. It dereferences to its manifest, so it has
+/// the accessors of [`crate::objects`]. Those here need its key, or are cached.
+#[derive(Clone)]
+pub(crate) struct Object {
+    pub(crate) key: Key,
+    pub(crate) manifest: Rc<Value>,
+    // The controllers ask every object for these, again and again.
+    uid: Rc<str>,
+    is_terminating: bool,
+    has_ready_condition: bool,
+}
+
+impl Deref for Object {
+    type Target = Value;
+
+    fn deref(&self) -> &Value {
+        &self.manifest
+    }
+}
+
+impl Object {
+    pub(crate) fn new(key: Key, manifest: Value) -> Object {
+        Object {
+            key,
+            uid: manifest.uid().into(),
+            is_terminating: manifest.is_terminating(),
+            has_ready_condition: manifest.is("Ready"),
+            manifest: Rc::new(manifest),
+        }
+    }
+
+    pub(crate) fn uid(&self) -> &str {
+        &self.uid
+    }
+
+    /// Returns whether its deletion has been requested.
+    pub(crate) fn is_terminating(&self) -> bool {
+        self.is_terminating
+    }
+
+    /// Returns whether a pod or a node is Ready, and is not being deleted.
+    pub(crate) fn is_ready(&self) -> bool {
+        self.has_ready_condition && !self.is_terminating
+    }
+
+    /// Returns whether a pod counts as a replica.
+    pub(crate) fn is_active(&self) -> bool {
+        !self.is_finished() && !self.is_terminating
+    }
+
+    /// Returns the spec of its pod or its pod template, or null if its kind has neither.
+    pub(crate) fn pod_spec(&self) -> &Value {
+        let pointer = self.key.kind.info().pod_spec.as_ref();
+        pointer.map_or(&Value::Null, |pointer| self.at(pointer))
+    }
+
+    /// Returns each volume of a pod that has a PVC, with the key of that PVC.
+    pub(crate) fn claims(&self) -> impl Iterator<Item = (&Value, Key)> {
+        self.spec().volumes().iter().filter_map(|volume| {
+            let name = match volume.get("ephemeral") {
+                Some(_) => &format!("{}-{}", self.key.name, volume.text("/name")),
+                None => volume.at("/persistentVolumeClaim/claimName").as_str()?,
+            };
+            Some((volume, self.key.sibling(Kind::CLAIM, name)))
+        })
+    }
+
+    pub(crate) fn is_owned_by(&self, owner: &Object) -> bool {
+        self.owner_references()
+            .iter()
+            .any(|reference| reference["uid"] == owner.uid())
+    }
+
+    /// Returns whether its controller has this kind. That of a static pod is its Node.
+    pub(crate) fn is_controlled_by(&self, kind: Kind) -> bool {
+        self.controller()
+            .is_some_and(|reference| reference["kind"] == kind.name())
+    }
+
+    /// Returns the `ownerReferences` of an object that this one controls.
+    pub(crate) fn as_owner(&self) -> Value {
+        json!([{
+            "apiVersion": self.key.kind.info().api_version,
+            "blockOwnerDeletion": true,
+            "controller": true,
+            "kind": self.key.kind.name(),
+            "name": &*self.key.name,
+            "uid": self.uid(),
+        }])
+    }
+}
