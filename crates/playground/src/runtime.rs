@@ -4,26 +4,28 @@
 //! its containers in the shell, on the files that [`volumes`] provides.
 
 mod container;
-mod databases;
+mod dns;
 mod domains;
 pub(crate) mod editor;
-pub(crate) mod etcdctl;
+mod host;
+mod http;
 mod images;
-mod jq;
 mod kubelet;
 mod mount_errors;
 mod mounts;
 mod network;
 mod programs;
+mod servers;
 mod volumes;
 
 pub(crate) use container::{Container, KILLED};
 pub(crate) use domains::Api;
 pub use domains::{FailureDomains, Supply};
+pub(crate) use host::Host;
 pub(crate) use images::{is_database, is_valid_image, surely_exists};
 pub(crate) use mount_errors::{check_nfs, unprocessed};
 pub(crate) use network::{node_address, selected_pods, target_port};
-pub(crate) use programs::{Host, NODE_PROGRAMS, TERMINAL_PROGRAMS};
+pub(crate) use programs::{NODE_PROGRAMS, TERMINAL_PROGRAMS, etcdctl};
 pub(crate) use volumes::{FILESTORE_ADDRESS, Source};
 
 use crate::error::describe_abort;

@@ -5,21 +5,15 @@
 //! `tests/vectors/mounts.jsonl`, whose messages are those of util-linux and nfs-utils.
 
 use super::volumes::pod_directory;
-use super::{Host, Place, Runtime, Source};
+use super::{Place, Runtime, Source};
 use crate::json::JsonExt;
-use crate::limits;
 use crate::objects::{PodSpecExt, ResourceExt};
 use crate::store::Object;
 use serde_json::Value;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{PodId, VolumeId, World};
 use tsunagu_model::sandbox::{self, MountPropagation, MountTarget, Template};
-use tsunagu_shell::{
-    Call, Environment, Errno, Mount, Result, STDERR, Stop, System, normalize, strip_directory,
-};
-
-/// The exit code of `mount` and `umount` after a failed system call.
-const FAILURE: u8 = 32;
+use tsunagu_shell::{Environment, Mount, normalize, strip_directory};
 
 /// A directory of the node that a container has mounted. It keeps those with propagation.
 #[derive(Clone)]
@@ -51,11 +45,11 @@ pub(super) fn template(pod: &Object, volume: &str, request: &Value) -> Template 
 }
 
 /// If `path` is `from` or below it, returns the same place below `to`.
-fn rebase(path: &str, from: &str, to: &str) -> Option<String> {
+pub(super) fn rebase(path: &str, from: &str, to: &str) -> Option<String> {
     strip_directory(path, from).map(|rest| normalize(&format!("{to}/{rest}")))
 }
 
-fn is_within(path: &str, directory: &str) -> bool {
+pub(super) fn is_within(path: &str, directory: &str) -> bool {
     strip_directory(path, directory).is_some()
 }
 
@@ -100,12 +94,12 @@ impl Runtime {
         copies
     }
 
-    fn new_mount_id(&mut self) -> u32 {
+    pub(super) fn new_mount_id(&mut self) -> u32 {
         self.last_mount += 1;
         self.last_mount
     }
 
-    fn table(&mut self, place: Place) -> Option<&mut Vec<Mount>> {
+    pub(super) fn table(&mut self, place: Place) -> Option<&mut Vec<Mount>> {
         match place {
             Place::Node(node) => self.nodes.get_mut(&node),
             _ => self.container_mut(place).map(|it| &mut it.mounts),
@@ -170,226 +164,5 @@ impl Runtime {
             );
             self.notes.push(note);
         }
-    }
-}
-
-/// Prints a message that names its own program, and sets the exit code.
-fn fail(call: &mut Call<'_>, status: u8, message: &str) -> Result {
-    call.write(STDERR, format!("{message}\n"));
-    call.status = status;
-    Ok(())
-}
-
-impl Host<'_> {
-    /// Returns whether a process has `CAP_SYS_ADMIN`.
-    fn is_privileged(&self, call: &Call<'_>) -> Result<bool> {
-        let context = match (self.place, self.own_pod()) {
-            (Place::Container(_, index), Some(pod)) => pod.spec().all_containers().nth(index),
-            _ => None,
-        };
-        let context = context.map(|it| &it["securityContext"]);
-        let is_privileged = context.is_none_or(|it| it["privileged"] == true);
-        if !is_privileged && context.is_some_and(|it| !it.items("/capabilities/add").is_empty()) {
-            return Err(Stop::unsupported(format!(
-                "{} with capabilities.add",
-                call.name
-            )));
-        }
-        Ok(is_privileged && call.environment.user.uid == 0)
-    }
-
-    /// Returns the owner of the table in which a process mounts at a path, and the path there.
-    fn destination(&self, call: &Call<'_>, path: &str) -> (Place, String) {
-        let place = self.place.namespace(self.world, call.environment);
-        let bindings = self
-            .runtime
-            .container(place)
-            .into_iter()
-            .flat_map(|it| &it.bindings);
-        let mut shared =
-            bindings.filter(|it| it.template.propagation == MountPropagation::Bidirectional);
-        let on_node = shared.find_map(|it| rebase(path, &it.target, &it.source));
-        (place.node(self.world).map(Place::Node).zip(on_node)).unwrap_or((place, path.into()))
-    }
-
-    /// Without `hostPID`, PID 1 is the container's own command.
-    pub(super) fn nsenter(&mut self, call: &mut Call<'_>) -> Result {
-        let options = call.options("+t:amuinp target=t all=a mount=m uts=u ipc=i net=n pid=p")?;
-        if options.value('t') != Some("1") || !(options.has('m') || options.has('a')) {
-            return Err(Stop::unsupported("nsenter without -t 1 -m"));
-        }
-        if !self.is_privileged(call)? {
-            return Err(Stop::failed(format!(
-                "reassociate to namespace 'ns/mnt' failed: {}",
-                Errno::NotPermitted
-            )));
-        }
-        let mut environment = call.environment.clone();
-        environment.is_in_host_namespace |=
-            self.own_pod().is_some_and(|it| it.spec().uses_host_pid());
-        environment.enter("/");
-        let arguments = Some(options.operands).filter(|it| !it.is_empty());
-        call.run_program(&environment, arguments.unwrap_or(vec!["sh".into()]));
-        Ok(())
-    }
-
-    /// Makes NFS mounts and bind mounts. Of the options, only `ro` has an effect.
-    pub(super) fn mount(&mut self, call: &mut Call<'_>) -> Result {
-        let options = call.options("t:o:rB types=t options=o read-only=r bind=B")?;
-        let flags = Vec::from_iter(options.values('o').flat_map(|it| it.split(',')));
-        let is_bind = options.has('B') || flags.contains(&"bind");
-        let is_nfs = |source: &str| match options.value('t') {
-            Some(format) => ["nfs", "nfs4"].contains(&format),
-            None => source.contains(':'),
-        };
-        let (source, target) = match &options.operands[..] {
-            [source, target] if (is_bind || is_nfs(source)) && !flags.contains(&"remount") => {
-                (source, target)
-            }
-            _ => {
-                return Err(Stop::unsupported(format!(
-                    "mount {}",
-                    call.arguments.join(" ")
-                )));
-            }
-        };
-        if !self.is_privileged(call)? {
-            return fail(
-                call,
-                FAILURE,
-                &format!("mount: {target}: permission denied."),
-            );
-        }
-        let files = self.files(call.environment);
-        let (point, bound) = (files.bind(target), files.bind(source));
-        let is_directory = |path| files.stat(path).map(|it| it.is_directory());
-        let (takes_directory, has_directory) = (is_directory(target), is_directory(source));
-        let mounted = match (point, takes_directory) {
-            (Ok(point), Ok(true)) if !is_bind => self.nfs_mount(source).map(|it| (point, it)),
-            (Ok(_), Ok(false)) if !is_bind => Err(format!(
-                "mount.nfs: mount point {target} is not a directory"
-            )),
-            _ if !is_bind => Err(format!("mount.nfs: mount point {target} does not exist")),
-            (Ok(point), Ok(is_directory)) => match bound.ok().zip(has_directory.ok()) {
-                Some((bound, it)) if it == is_directory => Ok((point, bound)),
-                Some(_) => Err(format!("mount: {target}: mount point is not a directory.")),
-                None => Err(format!(
-                    "mount: {target}: special device {source} does not exist."
-                )),
-            },
-            _ => Err(format!("mount: {target}: mount point does not exist.")),
-        };
-        let (point, mut mount) = match mounted {
-            Ok(mounted) => mounted,
-            Err(message) => return fail(call, FAILURE, &message),
-        };
-        // Unlike a bind mount, an export is not stacked on itself.
-        if !is_bind && (&point.disk, &point.source) == (&mount.disk, &mount.source) {
-            return Ok(());
-        }
-        let place;
-        (place, mount.target) = self.destination(call, &point.target);
-        mount.id = self.runtime.new_mount_id();
-        mount.is_read_only |= options.has('r') || flags.contains(&"ro");
-        match self
-            .runtime
-            .table(place)
-            .filter(|it| it.len() < limits::MOUNTS)
-        {
-            Some(table) => table.push(mount),
-            None => {
-                return fail(
-                    call,
-                    FAILURE,
-                    &format!("mount: {target}: {}.", Errno::NoSpace),
-                );
-            }
-        }
-        self.refresh();
-        Ok(())
-    }
-
-    /// Returns a mount of `SERVER:PATH`, or the message of `mount.nfs`.
-    fn nfs_mount(&mut self, address: &str) -> std::result::Result<Mount, String> {
-        let reason = match address.split_once(':') {
-            None => "remote share not in 'host:dir' format".into(),
-            Some(("", _)) => "Failed to resolve server : Name or service not known".into(),
-            Some((server, _)) if !self.runtime.has_server(server) => "Connection timed out".into(),
-            Some((server, path)) => {
-                let now = self.world.now();
-                match self
-                    .runtime
-                    .export(&format!("{server}:"), &normalize(path), now)
-                {
-                    Ok(mount) => return Ok(mount),
-                    Err(reason) => reason,
-                }
-            }
-        };
-        Err(format!("mount.nfs: {reason}"))
-    }
-
-    pub(super) fn umount(&mut self, call: &mut Call<'_>) -> Result {
-        let options = call.options("fl force=f lazy=l")?;
-        let unsupported = || Stop::unsupported(format!("umount {}", call.arguments.join(" ")));
-        let [path] = &options.operands[..] else {
-            return Err(unsupported());
-        };
-        if !self.is_privileged(call)? {
-            return fail(
-                call,
-                FAILURE,
-                &format!("umount: {path}: must be superuser to unmount."),
-            );
-        }
-        // A mount whose volume is gone cannot be looked at.
-        let files = self.files(call.environment);
-        let exists = files.stat(path).is_ok();
-        let target = files
-            .resolve(path, true)
-            .unwrap_or_else(|_| call.environment.absolute(path));
-        let (place, _) = self.destination(call, &target);
-        let (_, visible) = self.storage(call.environment);
-        let top = visible
-            .iter()
-            .rposition(|it| is_within(&target, &it.target));
-        let Some(index) = top.filter(|it| visible[*it].target == target) else {
-            let reason = if exists {
-                "not mounted"
-            } else {
-                "no mount point specified"
-            };
-            return fail(call, FAILURE, &format!("umount: {path}: {reason}."));
-        };
-        let mount = visible[index].clone();
-        let below = visible[index..]
-            .iter()
-            .filter(|it| is_within(&it.target, &target));
-        let ids = Vec::from_iter(below.map(|it| it.id));
-        let is_own = |table: &mut Vec<Mount>| table.iter().any(|it| it.id == mount.id);
-        // The kubelet would not know, and a propagated mount has no entry of its own.
-        if ids.contains(&0) || !self.runtime.table(place).is_some_and(is_own) {
-            return Err(unsupported());
-        }
-        let others = self
-            .runtime
-            .processes
-            .values()
-            .flat_map(|it| it.group.busy_mounts());
-        let busy = Vec::from_iter(others.chain(call.busy_mounts.iter().copied()));
-        let is_busy = ids.len() > 1 || busy.contains(&mount.id);
-        if is_busy && !options.has('l') {
-            return match self.runtime.disks.get(&mount.disk) {
-                Some(disk) if disk.format != "nfs4" => {
-                    fail(call, FAILURE, &format!("umount: {path}: target is busy."))
-                }
-                _ => fail(call, 16, &format!("umount.nfs4: {target}: device is busy")),
-            };
-        }
-        if let Some(table) = self.runtime.table(place) {
-            table.retain(|it| !ids.contains(&it.id));
-        }
-        self.refresh();
-        Ok(())
     }
 }

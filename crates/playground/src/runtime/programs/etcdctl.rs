@@ -3,8 +3,8 @@
 //! Source: the recordings of etcdctl 3.5 in `docs/test-data.md`. Certificates are not checked,
 //! and the version, the size of the database and the durations are fixed.
 
-use super::{FailureDomains, Host, Place, node_address};
 use crate::objects::{PodSpecExt, ResourceExt};
+use crate::runtime::{FailureDomains, Host, Place, node_address};
 use crate::seeds::hash;
 use serde_json::json;
 use tsunagu_model::names::NodeId;
@@ -42,7 +42,7 @@ fn url(node: NodeId, port: u16) -> String {
 }
 
 /// Returns the client URLs of all members.
-pub(super) fn endpoints(domains: &FailureDomains) -> String {
+pub(crate) fn endpoints(domains: &FailureDomains) -> String {
     Vec::from_iter(domains.members().map(|it| url(it.1, 2379))).join(",")
 }
 

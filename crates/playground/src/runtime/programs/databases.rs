@@ -1,52 +1,14 @@
 //! Runs the stand-ins of [`tsunagu_databases`] in containers.
 
-use super::network::{LOOPBACK, Listener};
-use super::{Container, Host, Place, Runtime};
 use crate::error::describe_abort;
+use crate::runtime::network::{LOOPBACK, Listener};
+use crate::runtime::{Container, Host};
 use std::rc::Rc;
 use tsunagu_databases::{
     ConnectError, Connection, ENTRY_POINT, Host as _, Product, Release, Server,
 };
 use tsunagu_i18n::{Text, localized};
-use tsunagu_model::cluster::World;
 use tsunagu_shell::{Abort, Environment, Files, Result, Stop};
-
-impl Runtime {
-    pub(crate) fn servers(&self) -> impl Iterator<Item = (Place, &Rc<Server>)> {
-        self.containers()
-            .filter_map(|(place, it)| Some((place, it.server.as_ref()?)))
-    }
-
-    /// Runs an action on the server of a container.
-    pub(super) fn with_server<T>(
-        &mut self,
-        world: &World,
-        place: Place,
-        action: impl FnOnce(&mut Server, &mut Files<'_>) -> T,
-    ) -> Option<T> {
-        let mut server = Server::clone(self.container(place)?.server.as_ref()?);
-        let result = self.with_files(world, place, &server.environment(), |files| {
-            action(&mut server, files)
-        });
-        let container = self.container_mut(place)?;
-        container.log.push(&server.take_log());
-        container.server = Some(Rc::new(server));
-        Some(result)
-    }
-
-    /// Returns the disk of a directory, and its path there.
-    fn locate_directory(
-        &mut self,
-        world: &World,
-        place: Place,
-        path: &str,
-    ) -> Option<(Rc<str>, String)> {
-        let mount = self
-            .with_files(world, place, &Environment::default(), |it| it.bind(path))
-            .ok()?;
-        Some((mount.disk, mount.source))
-    }
-}
 
 impl tsunagu_databases::Host for Host<'_> {
     fn release(&self) -> Option<Release> {
