@@ -19,7 +19,7 @@ mod servers;
 mod volumes;
 
 pub(crate) use container::{Container, KILLED};
-pub(crate) use domains::Api;
+pub(crate) use domains::ApiState;
 pub use domains::{FailureDomains, Supply};
 pub(crate) use host::Host;
 pub(crate) use images::{is_database, is_valid_image, surely_exists};

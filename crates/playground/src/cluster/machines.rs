@@ -2,7 +2,7 @@
 
 use super::Cluster;
 use crate::placement::Machine;
-use crate::runtime::{Api, NODE_RESOURCES, Source, Supply};
+use crate::runtime::{ApiState, NODE_RESOURCES, Source, Supply};
 use tsunagu_model::cluster::{
     Command, Label, NodeSpec, ResourceList, Taint, TaintEffect, VolumeId,
 };
@@ -50,7 +50,7 @@ impl Cluster {
             let is_powered = domains.power_failure(id).is_none();
             // Without a quorum, the outage cuts off every node anyway.
             let is_connected = match domains.has_quorum() {
-                true => domains.api(Some(id)) == Api::Serving,
+                true => domains.api(Some(id)) == ApiState::Serving,
                 false => node.connected,
             };
             match (node.powered, is_powered) {

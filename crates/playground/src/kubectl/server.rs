@@ -7,7 +7,7 @@ use super::Kubectl;
 use super::args::{DryRun, Verb};
 use crate::controllers::API_ADDRESS;
 use crate::error::{Error, Result};
-use crate::runtime::Api;
+use crate::runtime::ApiState;
 use tsunagu_i18n::localized;
 use tsunagu_model::time::Millis;
 use tsunagu_printer::etcd::{WRITE_TIMEOUT, unreachable_api};
@@ -28,14 +28,14 @@ impl Kubectl<'_, '_> {
             || sending.is_some_and(|it| matches!(it.dry_run, Some(DryRun::Client)));
         let (seconds, message) = match (api, verb) {
             _ if is_local => return Ok(()),
-            (Api::Serving, _)
+            (ApiState::Serving, _)
             | (
-                Api::WithoutQuorum,
+                ApiState::WithoutQuorum,
                 Verb::ApiResources | Verb::Explain { .. } | Verb::Version { .. },
             ) => {
                 return Ok(());
             }
-            (Api::Unreachable, _) => (30, unreachable_api(API_ADDRESS)),
+            (ApiState::Unreachable, _) => (30, unreachable_api(API_ADDRESS)),
             _ if sending.is_some() => (7, WRITE_TIMEOUT.into()),
             _ => (
                 60,

@@ -1,5 +1,13 @@
-//! Which failure domains have failed, and what that means for the machines and for etcd. The
-//! `quorum` simulator decides who leads, and which members serve requests.
+//! Which failure domains have failed, and what that means for the machines and for etcd.
+//!
+//! A domain is anything in a [`Placement`] that has a name: a node, a zone, a link between zones,
+//! or something that nodes share, such as a hypervisor. Each control plane node has an API server
+//! and a member of etcd, as kubeadm sets them up. The `quorum` simulator decides who leads, and
+//! which members serve requests.
+//!
+//! Not modeled:
+//! - Latency. A route between two machines is either intact or cut.
+//! - Adding and removing members of etcd.
 
 use crate::placement::{Machine, Placement};
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,10 +32,12 @@ pub enum Supply {
 
 /// What a client finds behind the address of the API server.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Api {
+pub(crate) enum ApiState {
+    /// It reaches an API server that takes writes.
     Serving,
     /// It reaches only API servers whose members of etcd have no leader.
     WithoutQuorum,
+    /// It reaches no API server.
     Unreachable,
 }
 
@@ -37,10 +47,11 @@ pub struct FailureDomains {
     placement: Rc<Placement>,
     /// The result of [`Placement::names`].
     names: Rc<[String]>,
-    /// Each name has two entries, one for each [`Supply`].
+    /// The supplies that have been cut, by their [`FailureDomains::id`].
     failed: Domains,
     /// The domains that cannot be powered on again.
     pub(crate) broken: BTreeSet<String>,
+    /// `None` if the control plane is managed elsewhere.
     etcd: Option<Rc<quorum::World>>,
     /// The revision that each member of etcd had at the last failure or repair.
     revisions: Vec<u64>,
@@ -58,47 +69,13 @@ impl FailureDomains {
             revisions: Vec::new(),
         };
         domains.etcd = domains.start_etcd().map(Rc::new);
+
         for (_, node) in world.nodes() {
             let name = node.spec.name.as_str();
             domains.set(name, Supply::Power, node.powered, 0);
             domains.set(name, Supply::Network, node.connected, 0);
         }
         domains
-    }
-
-    /// Returns `None` if there is no control plane node.
-    fn start_etcd(&self) -> Option<quorum::World> {
-        let all = |names: &[&str], supply| {
-            Dependencies::all(names.iter().filter_map(|it| self.id(it, supply)))
-        };
-        let domains = self.placement.names().into_iter().flat_map(|name| {
-            [
-                (name.into(), DomainKind::Power),
-                (format!("{name} network").into(), DomainKind::Link),
-            ]
-        });
-        let (mut members, mut links) = (Vec::new(), Vec::new());
-        for (member, _, machine) in self.members() {
-            let own = machine.dependencies();
-            members.push(Member::voter(&machine.name, all(&own, Supply::Power)));
-            for (peer, _, other) in self.members().take(member.index()) {
-                let route = self.placement.route(&own, &other.dependencies());
-                links.push(Link {
-                    ends: LinkEnds::Members(member, peer),
-                    dependencies: all(&route, Supply::Network),
-                    round_trip: Millis::ZERO,
-                });
-            }
-        }
-        let domains = domains.map(|(name, kind)| Domain { name, kind }).collect();
-        let placement = quorum::Placement::new(domains, members, links).ok()?;
-        quorum::World::new(placement, Settings::default(), None).ok()
-    }
-
-    fn id(&self, name: &str, supply: Supply) -> Option<DomainId> {
-        let index = self.names.iter().position(|it| it == name)?;
-        let is_network = supply == Supply::Network || self.placement.links.contains_key(name);
-        Some(DomainId::numbered(2 * index as u8 + u8::from(is_network)))
     }
 
     /// Returns the machines and the links.
@@ -114,78 +91,82 @@ impl FailureDomains {
         self.etcd.as_deref()
     }
 
-    /// Returns whether a domain has its own supply, whatever has happened to those around it.
+    /// Returns the zone on whose network the workstation is, if the control plane is in the zones.
+    /// It has its own power.
     #[must_use]
-    pub fn has(&self, name: &str, supply: Supply) -> bool {
-        self.failed.is_empty()
-            || self
-                .id(name, supply)
-                .is_none_or(|it| !self.failed.contains(it))
+    pub fn workstation_zone(&self) -> Option<&str> {
+        self.etcd().map(|_| &*self.placement.nodes[0].zone)
     }
 
-    /// Returns why a domain lacks a supply: its own name, or that of a domain around it.
-    #[must_use]
-    pub fn failure(&self, name: &str, supply: Supply) -> Option<&str> {
-        self.failures(supply).next()?;
-        let inside = Vec::from_iter(
-            self.placement
-                .nodes
-                .iter()
-                .filter(|it| it.dependencies().contains(&name)),
-        );
-        let is_around = |other: &str| {
-            !inside.is_empty()
-                && inside.iter().all(|it| {
-                    it.name != other && it.zone != name && it.dependencies().contains(&other)
-                })
+    /// Returns the simulator for the control plane nodes, or `None` if there are none.
+    fn start_etcd(&self) -> Option<quorum::World> {
+        let mut domains = Vec::new();
+        for name in self.placement.names() {
+            domains.push(Domain {
+                name: name.into(),
+                kind: DomainKind::Power,
+            });
+            domains.push(Domain {
+                name: format!("{name} network").into(),
+                kind: DomainKind::Link,
+            });
+        }
+
+        let needs = |names: &[&str], supply| {
+            Dependencies::all(names.iter().filter_map(|name| self.id(name, supply)))
         };
-        self.failures(supply)
-            .find(|it| *it == name || is_around(it))
+        let mut members = Vec::new();
+        let mut links = Vec::new();
+        for (member, _, machine) in self.members() {
+            let own = machine.dependencies();
+            members.push(Member::voter(&machine.name, needs(&own, Supply::Power)));
+            for (peer, _, other) in self.members().take(member.index()) {
+                let route = self.placement.route(&own, &other.dependencies());
+                links.push(Link {
+                    ends: LinkEnds::Members(member, peer),
+                    dependencies: needs(&route, Supply::Network),
+                    round_trip: Millis::ZERO,
+                });
+            }
+        }
+
+        let placement = quorum::Placement::new(domains, members, links).ok()?;
+        quorum::World::new(placement, Settings::default(), None).ok()
     }
 
-    fn failures(&self, supply: Supply) -> impl Iterator<Item = &str> {
-        self.names
-            .iter()
-            .map(String::as_str)
-            .filter(move |it| !self.has(it, supply))
+    /// Returns the simulator's domain for one supply of a name, or `None` if the name is unknown.
+    /// Each name has two, first its power and then its network. A link uses only the second.
+    fn id(&self, name: &str, supply: Supply) -> Option<DomainId> {
+        let index = self.names.iter().position(|known| known == name)?;
+        let is_network = supply == Supply::Network || self.is_link(name);
+        Some(DomainId::numbered(2 * index as u8 + u8::from(is_network)))
     }
 
-    /// Returns the value of [`crate::Question::repairs`].
-    pub(crate) fn repairs(&self) -> BTreeMap<String, Vec<String>> {
-        let nodes = self.placement.nodes.iter();
-        nodes
-            .map(|it| (it.name.clone(), self.repairs_of(&it.dependencies())))
-            .collect()
+    fn is_link(&self, name: &str) -> bool {
+        self.placement.links.contains_key(name)
     }
+}
 
-    fn repairs_of(&self, domains: &[&str]) -> Vec<String> {
-        let is_repairable_link =
-            |name: &str| self.placement.links.contains_key(name) && !self.broken.contains(name);
-        let off = self
-            .failures(Supply::Power)
-            .filter(|it| !self.placement.links.contains_key(*it));
-        off.map(|it| ("power-on", it))
-            .chain(self.failures(Supply::Network).map(|it| ("connect", it)))
-            .filter(|(_, name)| domains.contains(name) || is_repairable_link(name))
-            .filter(|(_, name)| self.placement.nodes.iter().all(|it| it.name != *name))
-            .map(|(verb, name)| format!("sim {verb} {name}"))
-            .collect()
-    }
-
-    /// Fails or repairs a domain, at the time at which the store has this revision.
+/// Failures and repairs.
+impl FailureDomains {
+    /// Fails or repairs a domain, at the time at which the store has this revision. An unknown name
+    /// changes nothing.
     pub(crate) fn set(&mut self, name: &str, supply: Supply, is_up: bool, revision: u64) {
         let Some(domain) = self.id(name, supply).map(Domains::singleton) else {
             return;
         };
-        self.revisions = Vec::from_iter(self.members().map(|it| self.revision(it.0, revision)));
-        let command;
-        (self.failed, command) = if is_up {
-            (
-                self.failed.difference(domain),
-                quorum::Command::Repair(domain),
-            )
+        // A member that this cuts off stays at the revision that it has now.
+        self.revisions = self
+            .members()
+            .map(|(member, ..)| self.revision(member, revision))
+            .collect();
+
+        let command = if is_up {
+            self.failed = self.failed.difference(domain);
+            quorum::Command::Repair(domain)
         } else {
-            (self.failed.union(domain), quorum::Command::Fail(domain))
+            self.failed = self.failed.union(domain);
+            quorum::Command::Fail(domain)
         };
         if let Some(etcd) = &mut self.etcd {
             Rc::make_mut(etcd)
@@ -194,48 +175,37 @@ impl FailureDomains {
         }
     }
 
-    /// Returns the last revision that a member has, if the store has `latest`.
-    pub(super) fn revision(&self, member: MemberId, latest: u64) -> u64 {
-        let last = self.revisions.get(member.index()).copied();
-        last.filter(|_| !self.is_serving(member)).unwrap_or(latest)
-    }
-
-    /// Returns the control plane nodes.
-    pub(crate) fn members(&self) -> impl Iterator<Item = (MemberId, NodeId, &Machine)> {
-        let nodes = (0..).zip(&self.placement.nodes);
-        let members = (0..).zip(nodes.filter(|it| it.1.control_plane));
-        members.map(|(member, (node, machine))| {
-            (
-                MemberId::numbered(member),
-                NodeId::from_index(node),
-                machine,
-            )
-        })
-    }
-
-    /// Returns whether a member of etcd, and so the API server next to it, takes writes.
-    pub(crate) fn is_serving(&self, member: MemberId) -> bool {
-        self.etcd().is_some_and(|it| it.endpoint(member).writes)
-    }
-
-    /// Returns whether any API server takes writes.
-    pub(crate) fn has_quorum(&self) -> bool {
-        self.etcd().is_none_or(|it| it.leader().is_some())
-    }
-
-    /// Returns the domains around a node, or for `None` around the workstation.
-    fn around(&self, node: Option<NodeId>) -> Vec<&str> {
-        match node {
-            Some(node) => self.placement.nodes[node.index()].dependencies(),
-            None => Vec::from_iter(self.workstation_zone()),
-        }
-    }
-
-    /// Returns the zone on whose network the workstation is, if the control plane is in the zones.
-    /// It has its own power.
+    /// Returns whether a domain has its own supply, whatever has happened to those around it.
     #[must_use]
-    pub fn workstation_zone(&self) -> Option<&str> {
-        self.etcd().map(|_| &*self.placement.nodes[0].zone)
+    pub fn has(&self, name: &str, supply: Supply) -> bool {
+        self.failed.is_empty()
+            || self
+                .id(name, supply)
+                .is_none_or(|id| !self.failed.contains(id))
+    }
+
+    /// Returns why a domain lacks a supply: its own name, or that of a domain around it.
+    #[must_use]
+    pub fn failure(&self, name: &str, supply: Supply) -> Option<&str> {
+        // Usually nothing has failed, and the search below can be saved.
+        self.failures(supply).next()?;
+
+        let machines = self.placement.nodes.iter();
+        let inside: Vec<&Machine> = machines
+            .filter(|machine| machine.dependencies().contains(&name))
+            .collect();
+        // Even if two domains have the same machines, a node is around nothing, and nothing is
+        // around a zone.
+        let is_around = |outer: &str| {
+            !inside.is_empty()
+                && inside.iter().all(|machine| {
+                    machine.name != outer
+                        && machine.zone != name
+                        && machine.dependencies().contains(&outer)
+                })
+        };
+        self.failures(supply)
+            .find(|failed| *failed == name || is_around(failed))
     }
 
     /// Returns a domain without which a node is off.
@@ -243,30 +213,121 @@ impl FailureDomains {
         self.failure(&self.placement.nodes[node.index()].name, Supply::Power)
     }
 
-    fn has_route(&self, from: Option<NodeId>, to: &[&str]) -> bool {
-        let route = self.placement.route(&self.around(from), to);
-        route.iter().all(|it| self.has(it, Supply::Network))
+    /// Returns the value of [`crate::Question::repairs`].
+    pub(crate) fn repairs(&self) -> BTreeMap<String, Vec<String>> {
+        let machines = self.placement.nodes.iter();
+        machines
+            .map(|machine| (machine.name.clone(), self.repairs_for(machine)))
+            .collect()
     }
 
-    /// Returns whether a node, or for `None` the workstation, reaches a node that is on.
+    /// Returns the `sim` commands that repair the domains around a node, and all links that can be
+    /// repaired. Those for the node itself are not among them.
+    fn repairs_for(&self, machine: &Machine) -> Vec<String> {
+        let dependencies = machine.dependencies();
+        let is_around = |name: &str| name != machine.name && dependencies.contains(&name);
+
+        let mut commands = Vec::new();
+        for name in self.failures(Supply::Power) {
+            if is_around(name) {
+                commands.push(format!("sim power-on {name}"));
+            }
+        }
+        for name in self.failures(Supply::Network) {
+            if is_around(name) || (self.is_link(name) && !self.broken.contains(name)) {
+                commands.push(format!("sim connect {name}"));
+            }
+        }
+        commands
+    }
+
+    /// Returns the domains that have lost their own supply.
+    fn failures(&self, supply: Supply) -> impl Iterator<Item = &str> {
+        let names = self.names.iter().map(String::as_str);
+        names.filter(move |name| !self.has(name, supply))
+    }
+}
+
+/// The network. Where a node is optional, `None` stands for the workstation.
+impl FailureDomains {
+    /// Returns whether a machine reaches a node that is on.
     pub(crate) fn reaches(&self, from: Option<NodeId>, to: NodeId) -> bool {
         self.power_failure(to).is_none() && self.has_route(from, &self.around(Some(to)))
     }
 
-    /// Returns whether nothing around a node, or for `None` the workstation, is disconnected.
+    /// Returns whether nothing around a machine is disconnected.
     pub(crate) fn is_online(&self, node: Option<NodeId>) -> bool {
         self.has_route(node, &[])
     }
 
-    /// Returns what a node, or for `None` the workstation, gets from a load balancer of its own that
-    /// prefers the API servers that are ready.
-    pub(crate) fn api(&self, from: Option<NodeId>) -> Api {
-        let reached = self.members().filter(|it| self.reaches(from, it.1));
-        match reached.map(|it| self.is_serving(it.0)).max() {
-            Some(true) => Api::Serving,
-            Some(false) => Api::WithoutQuorum,
-            None if self.etcd.is_none() && self.is_online(from) => Api::Serving,
-            None => Api::Unreachable,
+    /// Returns whether the network is intact from a machine to a point inside the domains `to`.
+    fn has_route(&self, from: Option<NodeId>, to: &[&str]) -> bool {
+        let route = self.placement.route(&self.around(from), to);
+        route.iter().all(|name| self.has(name, Supply::Network))
+    }
+
+    /// Returns the domains that a machine is in, including a node itself.
+    fn around(&self, node: Option<NodeId>) -> Vec<&str> {
+        match node {
+            Some(node) => self.placement.nodes[node.index()].dependencies(),
+            None => self.workstation_zone().into_iter().collect(),
+        }
+    }
+}
+
+/// The control plane.
+impl FailureDomains {
+    /// Returns what a node, or for `None` the workstation, gets from a load balancer of its own
+    /// that prefers the API servers that are ready.
+    pub(crate) fn api(&self, from: Option<NodeId>) -> ApiState {
+        let mut reached = self
+            .members()
+            .filter(|(_, node, _)| self.reaches(from, *node))
+            .peekable();
+        if reached.peek().is_none() {
+            let reaches_managed = self.etcd.is_none() && self.is_online(from);
+            return if reaches_managed {
+                ApiState::Serving
+            } else {
+                ApiState::Unreachable
+            };
+        }
+
+        if reached.any(|(member, ..)| self.is_serving(member)) {
+            ApiState::Serving
+        } else {
+            ApiState::WithoutQuorum
+        }
+    }
+
+    /// Returns whether any API server takes writes.
+    pub(crate) fn has_quorum(&self) -> bool {
+        self.etcd().is_none_or(|etcd| etcd.leader().is_some())
+    }
+
+    /// Returns each member of etcd with its control plane node, in the order of the nodes.
+    pub(crate) fn members(&self) -> impl Iterator<Item = (MemberId, NodeId, &Machine)> {
+        let nodes = (0..).zip(&self.placement.nodes);
+        let control_plane = nodes.filter(|(_, machine)| machine.control_plane);
+        (0..).zip(control_plane).map(|(number, (index, machine))| {
+            (
+                MemberId::numbered(number),
+                NodeId::from_index(index),
+                machine,
+            )
+        })
+    }
+
+    /// Returns whether a member of etcd, and so the API server next to it, takes writes.
+    pub(crate) fn is_serving(&self, member: MemberId) -> bool {
+        self.etcd().is_some_and(|etcd| etcd.endpoint(member).writes)
+    }
+
+    /// Returns the last revision that a member has, if the store has `latest`.
+    pub(super) fn revision(&self, member: MemberId, latest: u64) -> u64 {
+        match self.revisions.get(member.index()) {
+            Some(last) if !self.is_serving(member) => *last,
+            _ => latest,
         }
     }
 }

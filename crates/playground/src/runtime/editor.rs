@@ -1,4 +1,8 @@
-//! `vi` and `nano`, which wait while the reader changes a file in the page's editor.
+//! How a program such as `vi` or `kubectl edit` waits while the reader changes a file in the page's
+//! editor.
+//!
+//! The program only names the file, in [`Runtime::edited`], and waits for a line of input. The page
+//! writes the file, and then sends the line that closes the editor.
 
 use super::{HOME, Place, Runtime};
 use tsunagu_i18n::localized;
@@ -18,9 +22,10 @@ pub(crate) fn saves(line: &str) -> bool {
 pub(crate) struct EditedFile {
     /// Its name in the editor: relative to the reader's home directory, or else `HOST:PATH`.
     pub(crate) name: String,
+    /// The place among whose mounts `path` is looked up.
     pub(crate) place: Place,
     pub(crate) path: String,
-    /// That of the program, whose user writes the file.
+    /// The environment of the program, whose user writes the file.
     pub(crate) environment: Environment,
 }
 
@@ -35,21 +40,26 @@ impl Runtime {
         call: &mut Call<'_>,
     ) -> Result {
         let line = call.input.take(u64::MAX).text()?;
-        if call.input.is_closed || !line.is_empty() && (saves(&line) || line.trim() == DISCARD) {
+        let has_typed = !line.is_empty();
+        let closes = has_typed && (saves(&line) || line.trim() == DISCARD);
+        if closes || call.input.is_closed {
             self.edited = None;
             return Ok(());
         }
+
         let name = match path.strip_prefix(&format!("{HOME}/")) {
             Some(name) if place == Place::Workstation => name.into(),
             _ => format!("{}:{path}", place.host(world)),
         };
-        if self.edited.is_none() || !line.is_empty() {
+        // A reader who types anything else may take the terminal for the editor, and is told again.
+        if self.edited.is_none() || has_typed {
             let note = localized!(
                 "[エディターで {name} を変更して「保存して閉じる」を押す。ここで :q! と入力すると変更を破棄する。]\n",
                 "[Change {name} in the editor, and press Save and close. To discard the change, type :q! here.]\n"
             );
             call.write(STDERR, note.get(self.lang));
         }
+
         self.edited = Some(EditedFile {
             name,
             place,
