@@ -13,7 +13,6 @@ mod processes;
 mod umount;
 
 use super::Host;
-use jq::jq;
 use std::sync::LazyLock;
 use tsunagu_databases::{CLIENTS, SERVERS};
 use tsunagu_i18n::localized;
@@ -47,7 +46,7 @@ impl Host<'_> {
             "mount" => self.mount(call),
             "nsenter" => self.nsenter(call),
             "umount" => self.umount(call),
-            "jq" => jq(call, &self.files(call.environment)),
+            "jq" => jq::run(call, &self.files(call.environment)),
             "killall" | "pkill" => self.kill(call),
             "nano" | "vi" | "vim" => self.edit(call),
             "nginx" => self.nginx(call),
