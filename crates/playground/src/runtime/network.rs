@@ -1,15 +1,23 @@
-//! Addresses, and connections to servers.
+//! The pod network and kube-proxy: which container a connection to an address and a port reaches.
+//!
+//! Source: Kubernetes v1.34 `pkg/proxy`.
+//!
+//! Not modeled:
+//! - The delay with which kube-proxy follows the endpoints. A Service picks from the pods that it
+//!   selects in the store.
+//! - Network policies, traffic policies, session affinity, `hostPort`, and any protocol but TCP.
 
-use super::http::has_default_configuration;
+use super::http::{NGINX_PORT, has_default_configuration};
 use super::kubelet::Sandbox;
-use super::{Host, Place};
+use super::{Container, Host, Place};
 use crate::json::JsonExt;
-use crate::objects::selector::selects;
+use crate::objects::selector::has_labels;
 use crate::objects::{PodExt, PodSpecExt, ResourceExt, ServiceExt};
 use crate::store::{Kind, Object, Store};
-use serde_json::{Value, json};
+use serde_json::Value;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{PodId, World};
+use tsunagu_model::names::NodeId;
 use tsunagu_shell::Abort;
 
 pub(super) const LOOPBACK: &str = "127.0.0.1";
@@ -18,178 +26,240 @@ pub(super) const LOOPBACK: &str = "127.0.0.1";
 pub(super) enum Listener {
     Nginx(Place),
     Database(Place),
+    /// Something has the address, but nothing listens at the port.
+    Refused,
+    /// Nothing has the address, or the way there is cut.
+    Unreachable,
+}
+
+/// Why a connection reaches no pod.
+#[derive(Clone, Copy)]
+enum RouteError {
     Refused,
     Unreachable,
 }
 
+/// Returns the address of the node with this index, in a range that is reserved for documentation.
 pub(crate) fn node_address(index: usize) -> String {
     format!("192.0.2.{}", index + 11)
 }
 
+/// Returns the address of a pod, which with `hostNetwork` is that of its node.
 pub(super) fn pod_address(world: &World, id: PodId, sandbox: &Sandbox) -> String {
-    match world.pod(id).and_then(|it| it.node_id()) {
+    match node_of(world, id) {
         Some(node) if sandbox.pod.spec().uses_host_network() => node_address(node.index()),
         _ => sandbox.address.clone(),
     }
 }
 
-/// Returns the port of a pod to which a port of a Service leads.
-pub(crate) fn target_port(port: &Value, pod: &Object) -> u64 {
-    let mut ports = pod
-        .spec()
-        .all_containers()
-        .flat_map(|it| it.items("/ports"));
-    let named = ports.find(|it| it["name"] == port["targetPort"]);
-    named.map_or(port.count("/targetPort"), |it| it.count("/containerPort"))
+/// Returns the port of a pod to which a port of a Service leads, or 0 if its `targetPort` is a name
+/// that no container has.
+pub(crate) fn target_port(service_port: &Value, pod: &Object) -> u64 {
+    let target = &service_port["targetPort"];
+    let containers = pod.spec().all_containers();
+    let mut ports = containers.flat_map(|container| container.items("/ports"));
+    match ports.find(|port| port["name"] == *target) {
+        Some(port) => port.count("/containerPort"),
+        None => target.as_u64().unwrap_or_default(),
+    }
 }
 
-/// Returns the pods that a Service selects, each with whether it gets requests.
+/// Returns the pods that a Service selects, sorted by name, each with whether it gets requests.
 pub(crate) fn selected_pods<'s>(
     store: &'s Store,
     service: &'s Object,
 ) -> impl Iterator<Item = (&'s Object, bool)> {
-    let selector = json!({"matchLabels": service.pod_selector()});
-    let pods = store.list(Kind::POD).filter(move |pod| {
-        service.has_pod_selector()
-            && pod.key.namespace == service.key.namespace
-            && selects(&selector, pod)
-    });
-    pods.map(|pod| {
-        (
-            pod,
-            pod.is("Ready") || service.at("/spec/publishNotReadyAddresses") == true,
-        )
-    })
+    let ignores_readiness = service.at("/spec/publishNotReadyAddresses") == true;
+    store
+        .list_in(Kind::POD, &service.key.namespace)
+        .filter(|pod| service.has_pod_selector() && has_labels(pod, service.pod_selector()))
+        .map(move |pod| (pod, ignores_readiness || pod.is("Ready")))
 }
 
-impl Host<'_> {
-    pub(super) fn endpoints<'s>(&'s self, service: &'s Object) -> impl Iterator<Item = &'s Object> {
-        selected_pods(self.store, service).filter_map(|(pod, is_ready)| is_ready.then_some(pod))
-    }
+/// Returns those of the [`selected_pods`] that get requests.
+pub(super) fn ready_pods<'s>(
+    store: &'s Store,
+    service: &'s Object,
+) -> impl Iterator<Item = &'s Object> {
+    selected_pods(store, service).filter_map(|(pod, is_ready)| is_ready.then_some(pod))
+}
 
+impl<'a> Host<'a> {
     /// Returns the address from which its connections come.
     pub(super) fn address(&self) -> String {
-        match self.place {
-            Place::Container(id, _) if let Some(sandbox) = self.runtime.sandboxes.get(&id) => {
-                pod_address(self.world, id, sandbox)
-            }
-            // Those from outside arrive through a node.
-            place => node_address(place.node(self.world).map_or(0, |it| it.index())),
+        if let Place::Container(id, _) = self.place
+            && let Some(sandbox) = self.runtime.sandboxes.get(&id)
+        {
+            return pod_address(self.world, id, sandbox);
+        }
+        // Those of the workstation arrive through the first node.
+        let node = self.place.node(self.world);
+        node_address(node.map_or(0, NodeId::index))
+    }
+
+    /// Returns whether a node is on, and the network between here and there is intact.
+    pub(super) fn reaches(&self, node: NodeId) -> bool {
+        let own = self.place.node(self.world);
+        self.runtime.domains.reaches(own, node)
+    }
+
+    /// Returns what answers a connection. Aborts if that may be a program that is not simulated.
+    pub(super) fn listener(&mut self, address: &str, port: u64) -> Result<Listener, Abort> {
+        match self.route(address, port) {
+            Ok((pod, port)) => self.pod_listener(pod, port),
+            Err(RouteError::Refused) => Ok(Listener::Refused),
+            Err(RouteError::Unreachable) => Ok(Listener::Unreachable),
         }
     }
 
-    /// Returns the pod and the port that a connection reaches. A Service picks any endpoint.
-    fn route(&mut self, address: &str, port: u64) -> std::result::Result<(PodId, u64), Listener> {
-        let is_inside = self.place != Place::Workstation;
-        let is_node = address == LOOPBACK
-            || self
-                .world
-                .nodes()
-                .any(|(id, _)| node_address(id.index()) == address);
+    /// Returns the pod and the port that a connection reaches.
+    fn route(&mut self, address: &str, port: u64) -> Result<(PodId, u64), RouteError> {
+        let is_loopback = address == LOOPBACK;
+        let mut nodes = self.world.nodes();
+        let is_node = is_loopback || nodes.any(|(id, _)| node_address(id.index()) == address);
+
         match self.place {
-            Place::Container(pod, _)
-                if address == LOOPBACK || (address == self.address() && !is_node) =>
-            {
+            // A pod with `hostNetwork` has the address of its node, where a NodePort comes first.
+            Place::Container(pod, _) if is_loopback || (!is_node && address == self.address()) => {
                 return Ok((pod, port));
             }
-            Place::Workstation if address == LOOPBACK => {
-                let forwarded = self.runtime.forwarded_ports.get(&port).copied();
-                if forwarded.is_none() {
-                    self.runtime.notes.say(localized!(
-                        "この localhost はノードではない。Service には、ノード名と NodePort か、kubectl port-forward で接続する。",
-                        "This localhost is not a node. Reach a Service by a node's name and its NodePort, or with kubectl port-forward."
-                    ));
-                }
-                return forwarded.ok_or(Listener::Refused);
-            }
+            Place::Workstation if is_loopback => return self.forwarded_port(port),
             _ => self.is_volatile = true,
         }
-        let nobody = if is_node {
-            Listener::Refused
+
+        let no_pod = if is_node {
+            RouteError::Refused
         } else {
-            Listener::Unreachable
+            RouteError::Unreachable
         };
-        let service = self.store.list(Kind::SERVICE).find_map(|service| {
-            let is_own =
-                (is_inside && service.cluster_ip() == address) || service.external_ip() == address;
-            let mut entries = service.service_ports().iter();
-            Some((
-                service,
-                entries.find(|it| {
-                    (is_own && it["port"] == port) || (is_node && it["nodePort"] == port)
-                })?,
-            ))
-        });
-        let (address, port) = match service {
-            Some((service, entry)) => {
-                let choice = self.runtime.seeds.take(service.uid());
-                let endpoints = Vec::from_iter(self.endpoints(service));
-                let pod = endpoints[choice
-                    .checked_rem(endpoints.len() as u64)
-                    .ok_or(Listener::Refused)? as usize];
-                (pod.pod_ip().unwrap_or_default(), target_port(entry, pod))
-            }
-            None if is_inside => (address, port),
-            None => return Err(nobody),
+        let (address, port) = match self.find_service(address, port, is_node) {
+            Some((service, service_port)) => self.pick_endpoint(service, service_port)?,
+            // The addresses of pods are not routed outside the cluster.
+            None if self.place == Place::Workstation => return Err(no_pod),
+            None => (address, port),
         };
-        let mut sandboxes = self.runtime.sandboxes.iter();
-        let (pod, _) = sandboxes
-            .rfind(|(id, it)| pod_address(self.world, **id, it) == address)
-            .ok_or(nobody)?;
-        let node = self.world.pod(*pod).and_then(|it| it.node_id());
-        match node.is_some_and(|it| {
-            self.runtime
-                .domains
-                .reaches(self.place.node(self.world), it)
-        }) {
-            true => Ok((*pod, port)),
-            false => Err(Listener::Unreachable),
+
+        let pod = self.find_pod(address).ok_or(no_pod)?;
+        if node_of(self.world, pod).is_some_and(|node| self.reaches(node)) {
+            Ok((pod, port))
+        } else {
+            Err(RouteError::Unreachable)
         }
     }
 
-    /// Returns what answers a connection, unless that may be a program that is not simulated.
-    pub(super) fn listener(
-        &mut self,
+    /// Returns where `kubectl port-forward` leads a port of the workstation.
+    fn forwarded_port(&mut self, port: u64) -> Result<(PodId, u64), RouteError> {
+        if let Some(destination) = self.runtime.forwarded_ports.get(&port) {
+            return Ok(*destination);
+        }
+        self.runtime.notes.say(localized!(
+            "この localhost はノードではない。Service には、ノード名と NodePort か、kubectl port-forward で接続する。",
+            "This localhost is not a node. Reach a Service by a node's name and its NodePort, or with kubectl port-forward."
+        ));
+        Err(RouteError::Refused)
+    }
+
+    /// Returns the Service that takes a connection, and the entry in its `ports`. `is_node` says
+    /// whether the address is that of a node.
+    fn find_service(
+        &self,
         address: &str,
         port: u64,
-    ) -> std::result::Result<Listener, Abort> {
-        let (pod, port) = match self.route(address, port) {
-            Ok(destination) => destination,
-            Err(failure) => return Ok(failure),
-        };
-        let sandbox = self.runtime.sandboxes.get(&pod).cloned();
-        let containers = sandbox.as_ref().map_or(&[][..], |it| &it.containers);
-        let mut doubt = None;
-        for (index, container) in containers.iter().enumerate() {
-            let place = Place::Container(pod, index);
-            let listener = if container
-                .server
-                .as_ref()
-                .and_then(|it| it.port())
-                .map(u64::from)
-                == Some(port)
-            {
-                Some(Listener::Database(place))
-            } else if !container.runs_nginx {
-                None
-            } else if self
-                .runtime
-                .with_files(self.world, place, &container.environment, |it| {
-                    has_default_configuration(it)
-                })
-            {
-                (port == 80).then_some(Listener::Nginx(place))
-            } else {
-                doubt = Some(Abort::Unsupported("nginx.conf".into()));
-                None
-            };
-            if let Some(listener) = listener {
-                self.is_volatile |= place != self.place;
-                return Ok(listener);
-            }
-            doubt = doubt.or(self.runtime.idle_reason(container).cloned());
+        is_node: bool,
+    ) -> Option<(&'a Object, &'a Value)> {
+        let is_in_cluster = self.place != Place::Workstation;
+        self.store.list(Kind::SERVICE).find_map(|service| {
+            let has_address = (is_in_cluster && service.cluster_ip() == address)
+                || service.external_ip() == address;
+            let service_port = service.service_ports().iter().find(|entry| {
+                (has_address && entry["port"] == port) || (is_node && entry["nodePort"] == port)
+            })?;
+            Some((service, service_port))
+        })
+    }
+
+    /// Returns the address and the port of a random pod of a Service. Without a pod that is ready,
+    /// kube-proxy rejects the connection.
+    fn pick_endpoint(
+        &mut self,
+        service: &'a Object,
+        service_port: &Value,
+    ) -> Result<(&'a str, u64), RouteError> {
+        // A refused connection uses up a seed too. Saved work depends on that count.
+        let seed = self.runtime.seeds.take(service.uid());
+        let pods: Vec<&Object> = ready_pods(self.store, service).collect();
+        if pods.is_empty() {
+            return Err(RouteError::Refused);
         }
-        self.is_volatile |= containers.len() > 1;
+
+        let pod = pods[(seed % pods.len() as u64) as usize];
+        let address = pod.pod_ip().unwrap_or_default();
+        Ok((address, target_port(service_port, pod)))
+    }
+
+    /// Returns the pod with an address. Of several with `hostNetwork`, that is the last one.
+    fn find_pod(&self, address: &str) -> Option<PodId> {
+        let mut sandboxes = self.runtime.sandboxes.iter();
+        let (id, _) =
+            sandboxes.rfind(|(id, sandbox)| pod_address(self.world, **id, sandbox) == address)?;
+        Some(*id)
+    }
+
+    /// Returns the first container of a pod that listens at a port. If none is known to, aborts if
+    /// one of them might, because what it runs is not simulated.
+    fn pod_listener(&mut self, pod: PodId, port: u64) -> Result<Listener, Abort> {
+        let Some(sandbox) = self.runtime.sandboxes.get(&pod).cloned() else {
+            return Ok(Listener::Refused);
+        };
+
+        let mut doubt = None;
+        for (index, container) in sandbox.containers.iter().enumerate() {
+            let place = Place::Container(pod, index);
+            match self.container_listener(place, container, port) {
+                Ok(Some(listener)) => {
+                    self.is_volatile |= place != self.place;
+                    return Ok(listener);
+                }
+                Ok(None) if doubt.is_none() => doubt = self.runtime.idle_reason(container).cloned(),
+                Ok(None) => {}
+                Err(abort) => doubt = Some(abort),
+            }
+        }
+
+        // Another container may start to listen later.
+        self.is_volatile |= sandbox.containers.len() > 1;
         doubt.map_or(Ok(Listener::Refused), Err)
     }
+
+    /// Returns the server of a container if it listens at a port. Aborts for an nginx whose
+    /// configuration has been changed, since its ports are unknown.
+    fn container_listener(
+        &mut self,
+        place: Place,
+        container: &Container,
+        port: u64,
+    ) -> Result<Option<Listener>, Abort> {
+        let database_port = container.server.as_ref().and_then(|server| server.port());
+        if database_port.map(u64::from) == Some(port) {
+            return Ok(Some(Listener::Database(place)));
+        }
+        if !container.runs_nginx {
+            return Ok(None);
+        }
+
+        let environment = &container.environment;
+        let is_default = self
+            .runtime
+            .with_files(self.world, place, environment, |files| {
+                has_default_configuration(files)
+            });
+        if !is_default {
+            return Err(Abort::Unsupported("nginx.conf".into()));
+        }
+        Ok((port == NGINX_PORT).then_some(Listener::Nginx(place)))
+    }
+}
+
+fn node_of(world: &World, pod: PodId) -> Option<NodeId> {
+    world.pod(pod)?.node_id()
 }

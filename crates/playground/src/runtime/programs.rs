@@ -41,7 +41,7 @@ impl Host<'_> {
             // The terminal wakes the process, and runs it.
             name if TERMINAL_PROGRAMS.contains(&name) => Err(Stop::Wait(Wait::Forever)),
             name if CLIENTS.contains(&name) || SERVERS.contains(&name) => self.run_database(call),
-            "curl" | "wget" => self.fetch(call),
+            "curl" | "wget" => fetch::run(self, call),
             "etcdctl" => self.etcdctl(call),
             "mount" => self.mount(call),
             "nsenter" => self.nsenter(call),
@@ -50,7 +50,7 @@ impl Host<'_> {
             "killall" | "pkill" => self.kill(call),
             "nano" | "vi" | "vim" => self.edit(call),
             "nginx" => self.nginx(call),
-            "nslookup" => self.nslookup(call),
+            "nslookup" => nslookup::run(self, call),
             "ps" => self.ps(call),
             _ => {
                 let name = call.name;
