@@ -42,7 +42,7 @@ impl Host<'_> {
             name if TERMINAL_PROGRAMS.contains(&name) => Err(Stop::Wait(Wait::Forever)),
             name if CLIENTS.contains(&name) || SERVERS.contains(&name) => self.run_database(call),
             "curl" | "wget" => fetch::run(self, call),
-            "etcdctl" => self.etcdctl(call),
+            "etcdctl" => etcdctl::run(self, call),
             "mount" => self.mount(call),
             "nsenter" => self.nsenter(call),
             "umount" => self.umount(call),
@@ -63,4 +63,9 @@ impl Host<'_> {
             }
         }
     }
+}
+
+/// Refuses a whole command line as not simulated.
+fn unsupported(call: &Call<'_>) -> Stop {
+    Stop::unsupported(format!("{} {}", call.name, call.arguments.join(" ")))
 }
