@@ -1,16 +1,24 @@
-//! A place, as the shell sees it.
+//! What a process finds around it: the clock, the mounts and the programs of its [`Place`].
+//!
+//! The shell knows nothing of Kubernetes, and asks its [`System`] for all of these. [`Host`]
+//! answers for the workstation, a node or a container. [`network`](super::network),
+//! [`dns`](super::dns) and [`http`](super::http) add what can be reached from there.
 
-use super::programs::{DATABASE_PROGRAMS, NODE_PROGRAMS, PROGRAMS};
-use super::{Place, Runtime, to_unix};
+use super::{Container, Place, Runtime, programs, to_unix};
 use crate::error::suggestion_line;
+use crate::json::JsonExt;
+use crate::objects::{PodSpecExt, ResourceExt};
 use crate::store::{Object, Store};
 use crate::typos::correct_program;
 use tsunagu_databases::ENTRY_POINT;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::World;
-use tsunagu_shell::{Call, Disks, Environment, Files, Mount, Result, System};
+use tsunagu_shell::{Call, Disks, Environment, Files, Mount, Result, Stop, System};
 
-/// A place, as the shell sees it.
+/// The programs and utilities whose result can change although their container has not.
+const VOLATILE_PROGRAMS: [&str; 4] = ["date", "etcdctl", "find", "nsenter"];
+
+/// A place, as the shell sees it. It lasts while one process runs, or for one request of a probe.
 pub(crate) struct Host<'a> {
     pub(super) runtime: &'a mut Runtime,
     pub(super) store: &'a Store,
@@ -18,79 +26,13 @@ pub(crate) struct Host<'a> {
     pub(super) place: Place,
     /// Whether the terminal is connected to the process.
     pub(super) has_client: bool,
-    /// Whether a program has looked at the clock, or beyond its own container.
+    /// Whether a program has looked at the clock, or beyond its own container. A probe that has not
+    /// can rest until its container changes.
     pub(super) is_volatile: bool,
+    /// The result of [`Runtime::mounts`], which every access to a file needs.
     mounts: Vec<Mount>,
-    /// Those of its node, once a process has entered that.
-    host_mounts: Option<Vec<Mount>>,
-}
-
-impl System for Host<'_> {
-    fn now(&self) -> u64 {
-        to_unix(self.world.now())
-    }
-
-    fn storage(&mut self, environment: &Environment) -> (&mut Disks, &[Mount]) {
-        let mounts = match self.place.namespace(self.world, environment) {
-            place if place == self.place => &self.mounts,
-            node => {
-                &*(self.host_mounts).get_or_insert_with(|| self.runtime.mounts(self.world, node))
-            }
-        };
-        (&mut self.runtime.disks, mounts)
-    }
-
-    fn programs(&self) -> &'static [&'static str] {
-        match self.place {
-            Place::Node(_) if self.has_client => &NODE_PROGRAMS,
-            place
-                if self
-                    .runtime
-                    .container(place)
-                    .is_some_and(|it| it.image_facts.release.is_some()) =>
-            {
-                &DATABASE_PROGRAMS
-            }
-            _ => &PROGRAMS,
-        }
-    }
-
-    fn may_have(&self, name: &str) -> bool {
-        // What an application's image runs by itself may be a program of its own.
-        self.runtime.container(self.place).is_some_and(|it| {
-            let is_mentioned = it.command.iter().any(|word| word.contains(name));
-            (it.image_facts.base.is_none() || name == ENTRY_POINT)
-                && (is_mentioned || !self.has_client)
-        })
-    }
-
-    fn correct(&self, name: &str) -> Option<String> {
-        correct_program(name, self.programs())
-    }
-
-    fn suggest(&self, name: &str) -> String {
-        suggestion_line(name, self.runtime.lang)
-    }
-
-    fn record_call(&mut self, name: &str) {
-        self.is_volatile |= matches!(name, "date" | "etcdctl" | "find" | "nsenter");
-        if let Some(container) = self
-            .runtime
-            .container(self.place)
-            .filter(|it| it.image_facts.lacks(name))
-        {
-            let image = &container.image;
-            let note = localized!(
-                "実際のイメージ {image} には {name} が入っていない。ここではどのイメージでも使える。",
-                "The real image {image} does not come with {name}. Here, every image has it."
-            );
-            self.runtime.notes.say(note);
-        }
-    }
-
-    fn run(&mut self, call: &mut Call<'_>) -> Result {
-        self.run_program(call)
-    }
+    /// The mounts of its node, once a process has entered their namespace with `nsenter`.
+    node_mounts: Option<Vec<Mount>>,
 }
 
 impl<'a> Host<'a> {
@@ -108,24 +50,109 @@ impl<'a> Host<'a> {
             place,
             has_client: false,
             is_volatile: false,
-            host_mounts: None,
+            node_mounts: None,
         }
     }
 
-    /// Must follow a change of a mount table.
-    pub(super) fn refresh(&mut self) {
-        (self.mounts, self.host_mounts) = (self.runtime.mounts(self.world, self.place), None);
+    /// Returns `None` on a node and on the workstation.
+    pub(super) fn container(&self) -> Option<&Container> {
+        self.runtime.container(self.place)
     }
 
+    /// Returns the pod of its container, as the kubelet knows it.
+    pub(super) fn own_pod(&self) -> Option<&Object> {
+        let Place::Container(pod, _) = self.place else {
+            return None;
+        };
+        self.runtime.pod(pod)
+    }
+
+    /// Returns the files as a process with this environment sees them.
     pub(super) fn files(&mut self, environment: &Environment) -> Files<'_> {
         let now = self.now();
         Files::new(self.storage(environment), environment, now)
     }
 
-    pub(super) fn own_pod(&self) -> Option<&Object> {
-        let Place::Container(pod, _) = self.place else {
-            return None;
+    /// Must follow a change of a mount table, or the running process would not see that.
+    pub(super) fn reload_mounts(&mut self) {
+        self.mounts = self.runtime.mounts(self.world, self.place);
+        self.node_mounts = None;
+    }
+
+    /// Returns whether a process has `CAP_SYS_ADMIN`, as root has on a machine and in a privileged
+    /// container. Aborts in any other container that adds capabilities, which are not simulated.
+    pub(super) fn has_sys_admin(&self, call: &Call<'_>) -> Result<bool> {
+        if let Place::Container(_, index) = self.place
+            && let Some(pod) = self.own_pod()
+            && let Some(container) = pod.spec().all_containers().nth(index)
+            && container.at("/securityContext/privileged") != true
+        {
+            let added = container.items("/securityContext/capabilities/add");
+            if !added.is_empty() {
+                let subject = format!("{} with capabilities.add", call.name);
+                return Err(Stop::unsupported(subject));
+            }
+            return Ok(false);
+        }
+        Ok(call.environment.user.uid == 0)
+    }
+}
+
+impl System for Host<'_> {
+    fn now(&self) -> u64 {
+        to_unix(self.world.now())
+    }
+
+    fn storage(&mut self, environment: &Environment) -> (&mut Disks, &[Mount]) {
+        let namespace = self.place.namespace(self.world, environment);
+        let mounts = if namespace == self.place {
+            &self.mounts
+        } else {
+            self.node_mounts
+                .get_or_insert_with(|| self.runtime.mounts(self.world, namespace))
         };
-        Some(&self.runtime.sandboxes.get(&pod)?.pod)
+        (&mut self.runtime.disks, mounts)
+    }
+
+    fn programs(&self) -> &'static [&'static str] {
+        programs::installed(self)
+    }
+
+    fn may_have(&self, name: &str) -> bool {
+        let Some(container) = self.container() else {
+            return false;
+        };
+        // What an application's image runs by itself may be a program of its own. What the reader
+        // types is more likely a typo, unless the container's command has that name too.
+        let may_be_in_image = container.image_facts.base.is_none() || name == ENTRY_POINT;
+        let is_in_command = container.command.iter().any(|word| word.contains(name));
+        may_be_in_image && (is_in_command || !self.has_client)
+    }
+
+    fn correct(&self, name: &str) -> Option<String> {
+        correct_program(name, self.programs())
+    }
+
+    fn suggest(&self, name: &str) -> String {
+        suggestion_line(name, self.runtime.lang)
+    }
+
+    fn record_call(&mut self, name: &str) {
+        self.is_volatile |= VOLATILE_PROGRAMS.contains(&name);
+
+        if let Some(container) = self.container()
+            && container.image_facts.lacks(name)
+        {
+            let image = &container.image;
+            let note = localized!(
+                "実際のイメージ {image} には {name} が入っていない。ここではどのイメージでも使える。",
+                "The real image {image} does not come with {name}. Here, every image has it."
+            );
+            self.runtime.notes.say(note);
+        }
+    }
+
+    fn run(&mut self, call: &mut Call<'_>) -> Result {
+        programs::run(self, call)
     }
 }

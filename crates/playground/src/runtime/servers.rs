@@ -1,60 +1,57 @@
-//! The servers that run in containers.
+//! The servers in containers, as the kubelet and their clients act on them.
+//!
+//! A database is no process of the shell. It is a [`Server`] in its container, and the process that
+//! has started it waits until it stops. Of nginx, a container only records that it listens.
 
 use super::{Place, Runtime};
 use std::rc::Rc;
 use tsunagu_databases::Server;
 use tsunagu_model::cluster::World;
-use tsunagu_shell::{Environment, Files};
+use tsunagu_shell::Files;
 
 impl Runtime {
+    /// Returns each database, with the container in which it runs.
     pub(crate) fn servers(&self) -> impl Iterator<Item = (Place, &Rc<Server>)> {
         self.containers()
-            .filter_map(|(place, it)| Some((place, it.server.as_ref()?)))
+            .filter_map(|(place, container)| Some((place, container.server.as_ref()?)))
     }
 
-    /// Runs an action on the server of a container.
+    /// Runs an action on the database of a container and on the files as that sees them, and adds
+    /// what it logs to the log of the container. Returns `None` if there is no database.
     pub(super) fn with_server<T>(
         &mut self,
         world: &World,
         place: Place,
         action: impl FnOnce(&mut Server, &mut Files<'_>) -> T,
     ) -> Option<T> {
+        // The action gets a copy, because the files borrow the whole runtime.
         let mut server = Server::clone(self.container(place)?.server.as_ref()?);
         let result = self.with_files(world, place, &server.environment(), |files| {
             action(&mut server, files)
         });
+
         let container = self.container_mut(place)?;
         container.log.push(&server.take_log());
         container.server = Some(Rc::new(server));
         Some(result)
     }
 
-    /// Returns the disk of a directory, and its path there.
-    pub(super) fn locate_directory(
-        &mut self,
-        world: &World,
-        place: Place,
-        path: &str,
-    ) -> Option<(Rc<str>, String)> {
-        let mount = self
-            .with_files(world, place, &Environment::default(), |it| it.bind(path))
-            .ok()?;
-        Some((mount.disk, mount.source))
-    }
-
     /// Sends a container its stop signal. A server exits, and a shell only if it has a `trap`.
     pub(super) fn terminate(&mut self, world: &World, place: Place) {
         self.with_server(world, place, Server::terminate);
-        let Some((id, runs_nginx)) = self
-            .container(place)
-            .and_then(|it| Some((it.process()?, it.runs_nginx)))
-        else {
+
+        let Some(container) = self.container(place) else {
             return;
         };
-        match self.process_mut(id).map(|it| &mut it.group) {
-            Some(group) if runs_nginx || group.abort().is_some() => group.exit(0),
-            Some(group) => group.terminate(),
-            None => {}
+        let runs_nginx = container.runs_nginx;
+        let Some(process) = container.process().and_then(|id| self.process_mut(id)) else {
+            return;
+        };
+        // A program that is not simulated is assumed to handle the signal, as nginx does.
+        if runs_nginx || process.group.abort().is_some() {
+            process.group.exit(0);
+        } else {
+            process.group.terminate();
         }
     }
 }

@@ -1,22 +1,52 @@
-//! Runs the stand-ins of [`tsunagu_databases`] in containers.
+//! The clients and the servers of PostgreSQL, MySQL, MariaDB and Redis.
+//!
+//! [`tsunagu_databases`] has the stand-ins. This adapter gives them their container and the
+//! network, and tells the reader where a real server would behave otherwise.
+//!
+//! Not modeled:
+//! - Starting a server from the terminal.
+//! - A Unix socket that containers share through a volume.
 
 use crate::error::describe_abort;
 use crate::runtime::network::{LOOPBACK, Listener};
-use crate::runtime::{Container, Host};
+use crate::runtime::{Container, Host, Place};
 use std::rc::Rc;
 use tsunagu_databases::{
     ConnectError, Connection, ENTRY_POINT, Host as _, Product, Release, Server,
 };
 use tsunagu_i18n::{Text, localized};
-use tsunagu_shell::{Abort, Environment, Files, Result, Stop};
+use tsunagu_shell::{Abort, Call, Environment, Files, Result, Stop};
+
+/// How the directories of the servers' Unix sockets end. They may start with `/var`.
+const SOCKET_DIRECTORIES: [&str; 2] = ["/run/postgresql", "/run/mysqld"];
+
+/// Runs a client or a server. In the image of a database, says once that it is a stand-in.
+pub(super) fn run(host: &mut Host<'_>, call: &mut Call<'_>) -> Result {
+    if let Some(container) = host.container()
+        && let Some(Release { product, .. }) = container.image_facts.release
+    {
+        host.runtime.notes.say(localized!(
+            "ここの {product} は代役だ。公式イメージと同じ条件で起動し、基本的なコマンドに答える (一部の不正なコマンドも通す)。ファイル、ログ、一部のエラーメッセージは本物と違う。",
+            "{product} is a stand-in here. It starts or fails as the official image does, and answers basic commands, even a few invalid ones. Its files, logs and some error messages differ from the real ones."
+        ));
+    }
+
+    let was_running = host.server().is_some();
+    let result = tsunagu_databases::run(call, host);
+
+    // Nothing would stop the server when the terminal leaves it.
+    if host.has_client && !was_running && host.server().is_some() {
+        return Err(Stop::Abort(Abort::Described(localized!(
+            "端末からのサーバーの起動",
+            "starting a server from the terminal"
+        ))));
+    }
+    result
+}
 
 impl tsunagu_databases::Host for Host<'_> {
     fn release(&self) -> Option<Release> {
-        self.runtime
-            .container(self.place)?
-            .image_facts
-            .release
-            .clone()
+        self.container()?.image_facts.release.clone()
     }
 
     fn files(&mut self, environment: &Environment) -> Files<'_> {
@@ -24,70 +54,55 @@ impl tsunagu_databases::Host for Host<'_> {
     }
 
     fn server(&self) -> Option<&Server> {
-        self.runtime.container(self.place)?.server.as_deref()
+        self.container()?.server.as_deref()
     }
 
     fn listen(&mut self, server: Server) {
-        self.note_differences(&server);
+        note_differences(self, &server);
         if let Some(container) = self.runtime.container_mut(self.place) {
             container.server = Some(Rc::new(server));
         }
     }
 
     fn is_in_use(&mut self, directory: &str) -> bool {
-        let own = self
-            .runtime
-            .locate_directory(self.world, self.place, directory);
-        let others = self.runtime.servers().filter(|it| it.0 != self.place);
-        let others = Vec::from_iter(others.map(|(place, it)| (place, it.clone())));
-        own.is_some()
-            && others.iter().any(|(place, it)| {
-                self.runtime
-                    .locate_directory(self.world, *place, it.directory())
-                    == own
-            })
+        let Some(own) = locate(self, self.place, directory) else {
+            return false;
+        };
+        let servers = self.runtime.servers();
+        let others: Vec<(Place, Rc<Server>)> = servers
+            .filter(|(place, _)| *place != self.place)
+            .map(|(place, server)| (place, Rc::clone(server)))
+            .collect();
+        others
+            .iter()
+            .any(|(place, server)| locate(self, *place, server.directory()).as_ref() == Some(&own))
     }
 
     fn connect(
         &mut self,
-        host: Option<&str>,
+        name: Option<&str>,
         port: u16,
     ) -> Result<std::result::Result<Connection, ConnectError>> {
-        let (place, address, source) = match host {
-            None => {
-                self.check_socket()?;
-                (self.place, String::new(), String::new())
-            }
-            Some(host) => {
-                let Some(address) = self.lookup(host)? else {
-                    return Ok(Err(ConnectError::UnknownHost));
-                };
-                let source = if address == LOOPBACK {
-                    LOOPBACK.into()
-                } else {
-                    self.address()
-                };
-                match self
-                    .listener(&address, port.into())
-                    .map_err(|it| unknown_server(&it))?
-                {
-                    Listener::Database(place) => (place, address, source),
-                    Listener::Nginx(_) => {
-                        return Err(Stop::unsupported(format!("{host}:{port} (nginx)")));
-                    }
-                    Listener::Refused => return Ok(Err(ConnectError::Refused(address))),
-                    Listener::Unreachable => return Ok(Err(ConnectError::TimedOut(address))),
-                }
-            }
+        let Some(name) = name else {
+            check_socket(self)?;
+            return Ok(connection(self, self.place, String::new(), String::new()));
         };
-        Ok(match self.runtime.container(place) {
-            Some(container) => Ok(Connection {
-                server: container.seed,
-                address,
-                source,
-            }),
-            None => Err(ConnectError::Refused(address)),
-        })
+
+        let Some(address) = self.lookup(name)? else {
+            return Ok(Err(ConnectError::UnknownHost));
+        };
+        let source = if address == LOOPBACK {
+            LOOPBACK.into()
+        } else {
+            self.address()
+        };
+        match self.listener(&address, port.into()) {
+            Ok(Listener::Database(place)) => Ok(connection(self, place, address, source)),
+            Ok(Listener::Refused) => Ok(Err(ConnectError::Refused(address))),
+            Ok(Listener::Unreachable) => Ok(Err(ConnectError::TimedOut(address))),
+            Ok(Listener::Nginx(_)) => Err(Stop::unsupported(format!("{name}:{port} (nginx)"))),
+            Err(reason) => Err(unknown_server(&reason)),
+        }
     }
 
     fn serve<T>(
@@ -95,20 +110,65 @@ impl tsunagu_databases::Host for Host<'_> {
         connection: &Connection,
         action: impl FnOnce(&mut Server, &mut Files<'_>) -> T,
     ) -> Option<T> {
-        let is_up = |it: &Container| it.server.as_ref().is_some_and(|it| !it.has_stopped());
-        let (place, _) = self
-            .runtime
-            .containers()
-            .find(|(_, it)| it.seed == connection.server && is_up(it))?;
-        if !self
-            .runtime
-            .domains
-            .reaches(self.place.node(self.world), place.node(self.world)?)
-        {
+        let (place, _) = self.runtime.containers().find(|(_, container)| {
+            let server = container.server.as_ref();
+            container.seed == connection.server
+                && server.is_some_and(|server| !server.has_stopped())
+        })?;
+        if !self.reaches(place.node(self.world)?) {
             return None;
         }
         self.runtime.with_server(self.world, place, action)
     }
+}
+
+/// Connects to the present run of a container, whose seed changes when it restarts.
+fn connection(
+    host: &Host<'_>,
+    place: Place,
+    address: String,
+    source: String,
+) -> std::result::Result<Connection, ConnectError> {
+    match host.runtime.container(place) {
+        Some(container) => Ok(Connection {
+            server: container.seed,
+            address,
+            source,
+        }),
+        None => Err(ConnectError::Refused(address)),
+    }
+}
+
+/// Returns the disk of a directory at a place, and its path on that disk.
+fn locate(host: &mut Host<'_>, place: Place, directory: &str) -> Option<(Rc<str>, String)> {
+    let root = Environment::default();
+    let mount = host
+        .runtime
+        .with_files(host.world, place, &root, |files| files.bind(directory))
+        .ok()?;
+    Some((mount.disk, mount.source))
+}
+
+/// Aborts if a Unix socket may lead to another server than the stand-in of this container.
+fn check_socket(host: &Host<'_>) -> Result {
+    let Some(container) = host.container() else {
+        return Ok(());
+    };
+    if let Some(reason) = host.runtime.idle_reason(container) {
+        return Err(unknown_server(reason));
+    }
+
+    let may_share_socket = container.mounts.iter().any(|mount| {
+        let mut directories = SOCKET_DIRECTORIES.into_iter();
+        directories.any(|directory| mount.target.ends_with(directory))
+    });
+    if may_share_socket && container.server.is_none() {
+        return Err(Stop::Abort(Abort::Described(localized!(
+            "ボリューム上のソケット (-h 127.0.0.1 を使う)",
+            "a socket on a volume (use -h 127.0.0.1)"
+        ))));
+    }
+    Ok(())
 }
 
 /// Explains why a container that idles cannot answer a client.
@@ -126,87 +186,38 @@ fn unknown_server(reason: &Abort) -> Stop {
     }))
 }
 
-impl Host<'_> {
-    /// Says where a server that starts here would really behave otherwise.
-    fn note_differences(&mut self, server: &Server) {
-        let product = server.release().product;
-        let is_shared = self.is_in_use(server.directory());
-        let Some(container) = self.runtime.container(self.place) else {
-            return;
-        };
-        let is_shell = |it: &String| it.ends_with("sh") && !it.ends_with(ENTRY_POINT);
-        let is_under_shell = container.command.first().is_some_and(is_shell)
-            && !container.command.concat().contains("exec ");
-        let has_time_zone = container
-            .environment
-            .exported("TZ")
-            .is_some_and(|it| !it.ends_with("UTC"));
-        let notes = [
-            is_shared.then(|| localized!(
-                "2 つの {product} が同じファイルで動いている。コンテナが別だと、それを防ぐロックはない。実際には互いの書き込みが見えず、データが壊れることがあるが、それはシミュレートされない。",
-                "Two {product} servers run on the same files, which no lock prevents across containers. Real ones miss each other's writes and can corrupt the data, which is not simulated."
-            )),
-            (is_under_shell && product == Product::Redis).then(|| localized!(
-                "ここの Redis は、Pod の停止時に必ずシグナルを受け取る。実際には、シェルが exec なしで起動した Redis は、保存せずに強制終了されることがある。",
-                "Here, Redis always gets the signal when its pod stops. A real one that a shell starts without exec may be killed before it saves."
-            )),
-            has_time_zone.then(|| localized!(
-                "{product} の代役は TZ を無視し、UTC を使う。",
-                "The stand-in for {product} ignores TZ, and uses UTC."
-            )),
-        ];
-        notes
-            .into_iter()
-            .flatten()
-            .for_each(|it| self.runtime.notes.say(it));
-    }
+/// Says where a server that starts here would really behave otherwise.
+fn note_differences(host: &mut Host<'_>, server: &Server) {
+    let Some(container) = host.container() else {
+        return;
+    };
+    let product = server.release().product;
+    let may_miss_signal = product == Product::Redis && is_child_of_shell(container);
+    let time_zone = container.environment.exported("TZ");
+    let has_local_time = time_zone.is_some_and(|zone| !zone.ends_with("UTC"));
 
-    /// Fails if a Unix socket may lead to another server than the stand-in of this container.
-    fn check_socket(&self) -> Result {
-        let Some(container) = self.runtime.container(self.place) else {
-            return Ok(());
-        };
-        if let Some(abort) = self.runtime.idle_reason(container) {
-            return Err(unknown_server(abort));
-        }
-        // A volume may have the socket of another container.
-        let is_socket_directory =
-            |path: &str| path.ends_with("/run/postgresql") || path.ends_with("/run/mysqld");
-        match container
-            .mounts
-            .iter()
-            .find(|it| is_socket_directory(&it.target))
-        {
-            Some(_) if container.server.is_none() => Err(Abort::Described(localized!(
-                "ボリューム上のソケット (-h 127.0.0.1 を使う)",
-                "a socket on a volume (use -h 127.0.0.1)"
-            ))
-            .into()),
-            _ => Ok(()),
-        }
+    if host.is_in_use(server.directory()) {
+        host.runtime.notes.say(localized!(
+            "2 つの {product} が同じファイルで動いている。コンテナが別だと、それを防ぐロックはない。実際には互いの書き込みが見えず、データが壊れることがあるが、それはシミュレートされない。",
+            "Two {product} servers run on the same files, which no lock prevents across containers. Real ones miss each other's writes and can corrupt the data, which is not simulated."
+        ));
     }
+    if may_miss_signal {
+        host.runtime.notes.say(localized!(
+            "ここの Redis は、Pod の停止時に必ずシグナルを受け取る。実際には、シェルが exec なしで起動した Redis は、保存せずに強制終了されることがある。",
+            "Here, Redis always gets the signal when its pod stops. A real one that a shell starts without exec may be killed before it saves."
+        ));
+    }
+    if has_local_time {
+        host.runtime.notes.say(localized!(
+            "{product} の代役は TZ を無視し、UTC を使う。",
+            "The stand-in for {product} ignores TZ, and uses UTC."
+        ));
+    }
+}
 
-    /// Runs a client or a server, and says once that it is a stand-in.
-    pub(super) fn run_database(&mut self, call: &mut tsunagu_shell::Call<'_>) -> Result {
-        let container = self.runtime.container(self.place);
-        if let Some(Release { product, .. }) =
-            container.and_then(|it| it.image_facts.release.as_ref())
-        {
-            self.runtime.notes.say(localized!(
-                "ここの {product} は代役だ。公式イメージと同じ条件で起動し、基本的なコマンドに答える (一部の不正なコマンドも通す)。ファイル、ログ、一部のエラーメッセージは本物と違う。",
-                "{product} is a stand-in here. It starts or fails as the official image does, and answers basic commands, even a few invalid ones. Its files, logs and some error messages differ from the real ones."
-            ));
-        }
-        let was_running = self.server().is_some();
-        let result = tsunagu_databases::run(call, self);
-        // Nothing would stop the server when the terminal leaves it.
-        if self.has_client && !was_running && self.server().is_some() {
-            return Err(Abort::Described(localized!(
-                "端末からのサーバーの起動",
-                "starting a server from the terminal"
-            ))
-            .into());
-        }
-        result
-    }
+/// Guesses from its command whether a shell stays PID 1 of a container, and starts the server.
+fn is_child_of_shell(container: &Container) -> bool {
+    let is_shell = |program: &String| program.ends_with("sh") && !program.ends_with(ENTRY_POINT);
+    container.command.first().is_some_and(is_shell) && !container.command.concat().contains("exec ")
 }

@@ -1,15 +1,60 @@
-//! `mount`.
+//! `mount`, for bind mounts and NFS exports.
+//!
+//! Source: the experiments in `tests/vectors/mounts.jsonl`, whose messages are those of util-linux
+//! and nfs-utils.
+//!
+//! Not modeled:
+//! - Other file systems, `remount`, and listing the mounts.
+//! - Any effect of the options after `-o`, apart from `bind` and `ro`.
 
-use crate::json::JsonExt;
+use super::unsupported;
 use crate::limits;
-use crate::objects::{PodSpecExt, ResourceExt};
 use crate::runtime::mounts::rebase;
 use crate::runtime::{Host, Place};
 use tsunagu_model::sandbox::MountPropagation;
-use tsunagu_shell::{Call, Errno, Mount, Result, STDERR, Stop, normalize};
+use tsunagu_shell::{Call, Environment, Errno, Files, Mount, Options, Result, STDERR, normalize};
 
 /// The exit code of `mount` and `umount` after a failed system call.
 pub(super) const FAILURE: u8 = 32;
+
+const OPTIONS: &str = "t:o:rB types=t options=o read-only=r bind=B";
+
+/// What a command line asks for.
+struct MountArguments<'a> {
+    /// A path for a bind mount, and otherwise an export as `SERVER:PATH`.
+    source: &'a str,
+    target: &'a str,
+    is_bind: bool,
+    is_read_only: bool,
+}
+
+/// Why the command has mounted nothing.
+enum MountCommandError {
+    PermissionDenied,
+    MissingMountPoint,
+    /// The mount point of a directory is a file, or that of a file is a directory.
+    MismatchedMountPoint,
+    /// The source of a bind mount does not exist.
+    MissingSource,
+    /// The export cannot be had, for this reason.
+    Nfs(String),
+    TooManyMounts,
+}
+
+pub(super) fn run(host: &mut Host<'_>, call: &mut Call<'_>) -> Result {
+    let options = call.options(OPTIONS)?;
+    let arguments = MountArguments::parse(&options).ok_or_else(|| unsupported(call))?;
+
+    let result = if host.has_sys_admin(call)? {
+        add_mount(host, call.environment, &arguments)
+    } else {
+        Err(MountCommandError::PermissionDenied)
+    };
+    match result {
+        Ok(()) => Ok(()),
+        Err(error) => fail(call, FAILURE, &error.message(&arguments)),
+    }
+}
 
 /// Prints a message that names its own program, and sets the exit code.
 pub(super) fn fail(call: &mut Call<'_>, status: u8, message: &str) -> Result {
@@ -18,131 +63,154 @@ pub(super) fn fail(call: &mut Call<'_>, status: u8, message: &str) -> Result {
     Ok(())
 }
 
-impl Host<'_> {
-    /// Returns whether a process has `CAP_SYS_ADMIN`.
-    pub(super) fn is_privileged(&self, call: &Call<'_>) -> Result<bool> {
-        let context = match (self.place, self.own_pod()) {
-            (Place::Container(_, index), Some(pod)) => pod.spec().all_containers().nth(index),
-            _ => None,
-        };
-        let context = context.map(|it| &it["securityContext"]);
-        let is_privileged = context.is_none_or(|it| it["privileged"] == true);
-        if !is_privileged && context.is_some_and(|it| !it.items("/capabilities/add").is_empty()) {
-            return Err(Stop::unsupported(format!(
-                "{} with capabilities.add",
-                call.name
-            )));
+/// Returns the place whose table has the mounts that a process makes at a path, and the path there.
+///
+/// A mount in a volume with `Bidirectional` propagation is recorded only on the node, from where it
+/// propagates back to the container.
+pub(super) fn destination(
+    host: &Host<'_>,
+    environment: &Environment,
+    path: &str,
+) -> (Place, String) {
+    let place = host.place.namespace(host.world, environment);
+    if let Some(container) = host.runtime.container(place)
+        && let Some(node) = place.node(host.world)
+    {
+        for binding in &container.bindings {
+            if binding.template.propagation == MountPropagation::Bidirectional
+                && let Some(on_node) = rebase(path, &binding.target, &binding.source)
+            {
+                return (Place::Node(node), on_node);
+            }
         }
-        Ok(is_privileged && call.environment.user.uid == 0)
     }
+    (place, path.into())
+}
 
-    /// Returns the owner of the table in which a process mounts at a path, and the path there.
-    pub(super) fn destination(&self, call: &Call<'_>, path: &str) -> (Place, String) {
-        let place = self.place.namespace(self.world, call.environment);
-        let bindings = self
-            .runtime
-            .container(place)
-            .into_iter()
-            .flat_map(|it| &it.bindings);
-        let mut shared =
-            bindings.filter(|it| it.template.propagation == MountPropagation::Bidirectional);
-        let on_node = shared.find_map(|it| rebase(path, &it.target, &it.source));
-        (place.node(self.world).map(Place::Node).zip(on_node)).unwrap_or((place, path.into()))
-    }
+impl MountArguments<'_> {
+    /// Returns `None` if the command line asks for something that is not simulated.
+    fn parse(options: &Options) -> Option<MountArguments<'_>> {
+        let [source, target] = &options.operands[..] else {
+            return None;
+        };
+        let has_flag = |name: &str| {
+            let mut flags = options.values('o').flat_map(|list| list.split(','));
+            flags.any(|flag| flag == name)
+        };
 
-    /// Makes NFS mounts and bind mounts. Of the options, only `ro` has an effect.
-    pub(super) fn mount(&mut self, call: &mut Call<'_>) -> Result {
-        let options = call.options("t:o:rB types=t options=o read-only=r bind=B")?;
-        let flags = Vec::from_iter(options.values('o').flat_map(|it| it.split(',')));
-        let is_bind = options.has('B') || flags.contains(&"bind");
-        let is_nfs = |source: &str| match options.value('t') {
-            Some(format) => ["nfs", "nfs4"].contains(&format),
+        let is_bind = options.has('B') || has_flag("bind");
+        let is_nfs = match options.value('t') {
+            Some(format) => matches!(format, "nfs" | "nfs4"),
             None => source.contains(':'),
         };
-        let (source, target) = match &options.operands[..] {
-            [source, target] if (is_bind || is_nfs(source)) && !flags.contains(&"remount") => {
-                (source, target)
-            }
-            _ => {
-                return Err(Stop::unsupported(format!(
-                    "mount {}",
-                    call.arguments.join(" ")
-                )));
-            }
-        };
-        if !self.is_privileged(call)? {
-            return fail(
-                call,
-                FAILURE,
-                &format!("mount: {target}: permission denied."),
-            );
+        if has_flag("remount") || !(is_bind || is_nfs) {
+            return None;
         }
-        let files = self.files(call.environment);
-        let (point, bound) = (files.bind(target), files.bind(source));
-        let is_directory = |path| files.stat(path).map(|it| it.is_directory());
-        let (takes_directory, has_directory) = (is_directory(target), is_directory(source));
-        let mounted = match (point, takes_directory) {
-            (Ok(point), Ok(true)) if !is_bind => self.nfs_mount(source).map(|it| (point, it)),
-            (Ok(_), Ok(false)) if !is_bind => Err(format!(
-                "mount.nfs: mount point {target} is not a directory"
-            )),
-            _ if !is_bind => Err(format!("mount.nfs: mount point {target} does not exist")),
-            (Ok(point), Ok(is_directory)) => match bound.ok().zip(has_directory.ok()) {
-                Some((bound, it)) if it == is_directory => Ok((point, bound)),
-                Some(_) => Err(format!("mount: {target}: mount point is not a directory.")),
-                None => Err(format!(
-                    "mount: {target}: special device {source} does not exist."
-                )),
-            },
-            _ => Err(format!("mount: {target}: mount point does not exist.")),
-        };
-        let (point, mut mount) = match mounted {
-            Ok(mounted) => mounted,
-            Err(message) => return fail(call, FAILURE, &message),
-        };
+        Some(MountArguments {
+            source,
+            target,
+            is_bind,
+            is_read_only: options.has('r') || has_flag("ro"),
+        })
+    }
+}
+
+fn add_mount(
+    host: &mut Host<'_>,
+    environment: &Environment,
+    arguments: &MountArguments<'_>,
+) -> std::result::Result<(), MountCommandError> {
+    let files = host.files(environment);
+    let point = MountablePath::find(&files, arguments.target)
+        .ok_or(MountCommandError::MissingMountPoint)?;
+
+    let mut mount = if arguments.is_bind {
+        let source = MountablePath::find(&files, arguments.source)
+            .ok_or(MountCommandError::MissingSource)?;
+        if source.is_directory != point.is_directory {
+            return Err(MountCommandError::MismatchedMountPoint);
+        }
+        source.mount
+    } else {
+        if !point.is_directory {
+            return Err(MountCommandError::MismatchedMountPoint);
+        }
+        let export = find_export(host, arguments.source)?;
         // Unlike a bind mount, an export is not stacked on itself.
-        if !is_bind && (&point.disk, &point.source) == (&mount.disk, &mount.source) {
+        if export.disk == point.mount.disk && export.source == point.mount.source {
             return Ok(());
         }
-        let place;
-        (place, mount.target) = self.destination(call, &point.target);
-        mount.id = self.runtime.new_mount_id();
-        mount.is_read_only |= options.has('r') || flags.contains(&"ro");
-        match self
-            .runtime
-            .table(place)
-            .filter(|it| it.len() < limits::MOUNTS)
-        {
-            Some(table) => table.push(mount),
-            None => {
-                return fail(
-                    call,
-                    FAILURE,
-                    &format!("mount: {target}: {}.", Errno::NoSpace),
-                );
-            }
-        }
-        self.refresh();
-        Ok(())
-    }
+        export
+    };
 
-    /// Returns a mount of `SERVER:PATH`, or the message of `mount.nfs`.
-    fn nfs_mount(&mut self, address: &str) -> std::result::Result<Mount, String> {
-        let reason = match address.split_once(':') {
-            None => "remote share not in 'host:dir' format".into(),
-            Some(("", _)) => "Failed to resolve server : Name or service not known".into(),
-            Some((server, _)) if !self.runtime.has_server(server) => "Connection timed out".into(),
-            Some((server, path)) => {
-                let now = self.world.now();
-                match self
-                    .runtime
-                    .export(&format!("{server}:"), &normalize(path), now)
-                {
-                    Ok(mount) => return Ok(mount),
-                    Err(reason) => reason,
-                }
+    let (place, target) = destination(host, environment, &point.mount.target);
+    mount.target = target;
+    mount.id = host.runtime.new_mount_id();
+    mount.is_read_only |= arguments.is_read_only;
+    match host.runtime.table(place) {
+        Some(table) if table.len() < limits::MOUNTS => table.push(mount),
+        _ => return Err(MountCommandError::TooManyMounts),
+    }
+    host.reload_mounts();
+    Ok(())
+}
+
+/// An existing file or directory.
+struct MountablePath {
+    /// Its disk and its path there. The `target` is its own path, without symbolic links.
+    mount: Mount,
+    is_directory: bool,
+}
+
+impl MountablePath {
+    fn find(files: &Files<'_>, path: &str) -> Option<MountablePath> {
+        Some(MountablePath {
+            mount: files.bind(path).ok()?,
+            is_directory: files.stat(path).ok()?.is_directory(),
+        })
+    }
+}
+
+/// Returns a mount of `SERVER:PATH`, whose target has yet to be set.
+fn find_export(
+    host: &mut Host<'_>,
+    address: &str,
+) -> std::result::Result<Mount, MountCommandError> {
+    let reason = match address.split_once(':') {
+        None => "remote share not in 'host:dir' format",
+        Some(("", _)) => "Failed to resolve server : Name or service not known",
+        Some((server, _)) if !host.runtime.has_server(server) => "Connection timed out",
+        Some((server, path)) => {
+            return host
+                .runtime
+                .export(&format!("{server}:"), &normalize(path), host.world.now())
+                .map_err(MountCommandError::Nfs);
+        }
+    };
+    Err(MountCommandError::Nfs(reason.into()))
+}
+
+impl MountCommandError {
+    /// Returns the line of `mount`, or that of `mount.nfs`, to which it hands an export over.
+    fn message(&self, arguments: &MountArguments<'_>) -> String {
+        let MountArguments { source, target, .. } = arguments;
+        match self {
+            Self::PermissionDenied => format!("mount: {target}: permission denied."),
+            Self::MissingMountPoint if arguments.is_bind => {
+                format!("mount: {target}: mount point does not exist.")
             }
-        };
-        Err(format!("mount.nfs: {reason}"))
+            Self::MissingMountPoint => format!("mount.nfs: mount point {target} does not exist"),
+            Self::MismatchedMountPoint if arguments.is_bind => {
+                format!("mount: {target}: mount point is not a directory.")
+            }
+            Self::MismatchedMountPoint => {
+                format!("mount.nfs: mount point {target} is not a directory")
+            }
+            Self::MissingSource => {
+                format!("mount: {target}: special device {source} does not exist.")
+            }
+            Self::Nfs(reason) => format!("mount.nfs: {reason}"),
+            Self::TooManyMounts => format!("mount: {target}: {}.", Errno::NoSpace),
+        }
     }
 }

@@ -1,48 +1,54 @@
-//! `ps`, `pkill` and `killall`.
+//! `ps`, `pkill` and `killall`, for the command of a container, which is its PID 1.
+//!
+//! Not modeled:
+//! - Any other process, and so all those of a node.
+//! - Options, including the choice of a signal.
 
-use crate::runtime::{Host, Place};
+use super::unsupported;
+use crate::runtime::{Container, Host, Place};
 use tsunagu_i18n::localized;
 use tsunagu_shell::{Call, Result, STDERR, Stop};
 
-impl Host<'_> {
-    /// Shows only the command of a container.
-    pub(super) fn ps(&mut self, call: &mut Call<'_>) -> Result {
-        let container = self
-            .runtime
-            .container(self.place)
-            .ok_or_else(|| Stop::unsupported("ps"))?;
-        let server = container.server.as_ref().map(|it| it.environment());
-        let user = Some(server.as_ref().unwrap_or(&container.environment).user.uid)
-            .filter(|it| *it != 0)
-            .map_or("root".into(), |it| it.to_string());
-        call.print(format!(
-            "PID   USER     TIME  COMMAND\n    1 {user:9} 0:00 {}",
-            container.command.join(" ")
-        ));
-        let note = localized!(
-            "[コンテナのコマンドだけを表示する。]\n",
-            "[Only the container's own command is listed.]\n"
-        );
-        call.write(STDERR, note.get(self.runtime.lang));
-        Ok(())
-    }
+/// Lists PID 1 in the format of BusyBox.
+pub(super) fn ps(host: &Host<'_>, call: &mut Call<'_>) -> Result {
+    let container = host.container().ok_or_else(|| Stop::unsupported("ps"))?;
 
-    /// Signals the command of a container.
-    pub(super) fn kill(&mut self, call: &mut Call<'_>) -> Result {
-        let unsupported =
-            || Stop::unsupported(format!("{} {}", call.name, call.arguments.join(" ")));
-        let container = self.runtime.container(self.place).ok_or_else(unsupported)?;
-        let program = container
-            .command
-            .first()
-            .and_then(|it| it.rsplit('/').next());
-        if !matches!(call.arguments, [name] if name == "1" || Some(name.as_str()) == program) {
-            return Err(unsupported());
+    // The entry point of a database may have switched to another user.
+    let uid = match &container.server {
+        Some(server) => server.environment().user.uid,
+        None => container.environment.user.uid,
+    };
+    let user = match uid {
+        0 => "root".into(),
+        _ => uid.to_string(),
+    };
+    call.print(format!(
+        "PID   USER     TIME  COMMAND\n    1 {user:9} 0:00 {}",
+        container.command.join(" ")
+    ));
+
+    let note = localized!(
+        "[コンテナのコマンドだけを表示する。]\n",
+        "[Only the container's own command is listed.]\n"
+    );
+    call.write(STDERR, note.get(host.runtime.lang));
+    Ok(())
+}
+
+/// Sends PID 1 its stop signal. The shell turns `kill 1` into `pkill 1`.
+pub(super) fn kill(host: &mut Host<'_>, call: &Call<'_>) -> Result {
+    match (host.place, host.container(), call.arguments) {
+        (Place::Container(pod, _), Some(container), [name]) if names_command(name, container) => {
+            host.runtime.terminate(host.world, host.place);
+            host.runtime.mark_dirty(pod);
+            Ok(())
         }
-        self.runtime.terminate(self.world, self.place);
-        if let Place::Container(pod, _) = self.place {
-            self.runtime.mark_dirty(pod);
-        }
-        Ok(())
+        _ => Err(unsupported(call)),
     }
+}
+
+/// Returns whether `name` is the PID of a container's command, or its program without a directory.
+fn names_command(name: &str, container: &Container) -> bool {
+    let path = container.command.first();
+    name == "1" || path.is_some_and(|path| path.rsplit('/').next() == Some(name))
 }
