@@ -1,4 +1,8 @@
 //! What is known of an image, from `images.yaml`.
+//!
+//! Source: the Dockerfiles of the official images.
+//!
+//! Not modeled: their files and programs. Every container gets the same shell and utilities.
 
 use crate::objects::pod::parse_image;
 use crate::yaml::built_in;
@@ -63,44 +67,55 @@ impl Image {
     /// Returns what is known of an image such as `postgres:16-alpine`.
     pub(super) fn new(reference: &str) -> Image {
         let (name, tag) = parse_image(reference);
-        let is_official = matches!(
-            reference.rsplit('/').nth(1),
-            None | Some("library" | "docker.io")
-        );
-        let release = |it: &Image| it.database.map(|product| Release::new(product, tag));
-        let matches = |it: &&Image| match (&it.vendor, release(it)) {
-            (Some(vendor), _) => reference.contains(vendor),
-            (_, Some(release))
-                if !is_official || it.before.is_some_and(|it| release.major >= it) =>
-            {
-                false
-            }
-            _ => it.names.iter().any(|it| it == name),
-        };
-        let mut image = IMAGES.iter().find(matches).cloned().unwrap_or_default();
-        image.release = release(&image);
-        image.programs.take_if(|_| !is_official);
+        let entry = IMAGES.iter().find(|entry| entry.matches(reference));
+        let mut image = entry.cloned().unwrap_or_default();
+        if !is_official(reference) {
+            image.programs = None;
+        }
         if image.command.is_empty() {
             image.command.push(name.into());
         }
-        if let Some(release) = &image.release {
-            image
-                .env
-                .values_mut()
-                .for_each(|it| *it = it.replace("MAJOR", &release.major.to_string()));
+        if let Some(product) = image.database {
+            image.set_release(Release::new(product, tag));
         }
         if tag.contains("alpine") {
-            image.base = image.base.and(Some(Base::Alpine));
-            if let Some(account) = &mut image.account {
-                account.id = account.alpine_id.unwrap_or(account.id);
-            }
+            image.switch_to_alpine();
         }
         image
     }
 
+    /// Returns whether this entry of `images.yaml` describes an image.
+    fn matches(&self, reference: &str) -> bool {
+        if let Some(vendor) = &self.vendor {
+            return reference.contains(vendor);
+        }
+        let (name, tag) = parse_image(reference);
+        let has_server = |product| {
+            let major = Release::new(product, tag).major;
+            is_official(reference) && self.before.is_none_or(|before| major < before)
+        };
+        self.names.iter().any(|own| own == name) && self.database.is_none_or(has_server)
+    }
+
+    fn set_release(&mut self, release: Release) {
+        for value in self.env.values_mut() {
+            *value = value.replace("MAJOR", &release.major.to_string());
+        }
+        self.release = Some(release);
+    }
+
+    fn switch_to_alpine(&mut self) {
+        if self.base.is_some() {
+            self.base = Some(Base::Alpine);
+        }
+        if let Some(account) = &mut self.account {
+            account.id = account.alpine_id.unwrap_or(account.id);
+        }
+    }
+
     /// Returns whether its default command starts a program.
     pub(super) fn runs(&self, program: &str) -> bool {
-        self.command.first().is_some_and(|it| it == program)
+        self.command.first().is_some_and(|word| word == program)
     }
 
     /// Returns whether a simulated program is known to be missing.
@@ -114,12 +129,14 @@ impl Image {
             | "yum" => true,
             _ => CLIENTS.contains(&program),
         };
-        is_missing_from_base
-            && self
-                .programs
-                .as_ref()
-                .is_some_and(|all| all.iter().all(|it| it != program))
+        let lacks_own = |own: &Vec<String>| own.iter().all(|name| name != program);
+        is_missing_from_base && self.programs.as_ref().is_some_and(lacks_own)
     }
+}
+
+fn is_official(reference: &str) -> bool {
+    let publisher = reference.rsplit('/').nth(1);
+    matches!(publisher, None | Some("library" | "docker.io"))
 }
 
 /// Returns whether an image has the stand-in of a database.
@@ -135,18 +152,16 @@ pub(crate) fn surely_exists(reference: &str) -> bool {
 
 /// Returns whether the name of an image parses. Source: `distribution/reference`, simplified.
 pub(crate) fn is_valid_image(image: &str) -> bool {
-    let is_word = |text: &str| {
-        !text.is_empty()
-            && text
-                .chars()
-                .all(|it| it.is_ascii_alphanumeric() || "._-".contains(it))
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
+    let is_word = |text: &str| !text.is_empty() && text.chars().all(is_allowed);
+    // A registry may have a port and capital letters, but no underscore.
+    let path = match image.split_once('/') {
+        Some((registry, path)) if !registry.contains('_') => path,
+        _ => image,
     };
-    let registry = image.split_once('/').filter(|it| !it.0.contains('_'));
-    let path = registry.map_or(image, |it| it.1);
-    let mut parts = path.split('@').next().unwrap_or_default().split(':');
+    let tagged = path.split('@').next().unwrap_or_default();
+    let (name, tag) = tagged.split_once(':').unwrap_or((tagged, ""));
     image.split(['/', ':', '@']).all(is_word)
-        && parts
-            .next()
-            .is_some_and(|it| !it.contains(char::is_uppercase))
-        && parts.count() <= 1
+        && !name.contains(char::is_uppercase)
+        && !tag.contains(':')
 }

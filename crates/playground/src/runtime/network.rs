@@ -8,8 +8,8 @@
 //! - Network policies, traffic policies, session affinity, `hostPort`, and any protocol but TCP.
 
 use super::http::{NGINX_PORT, has_default_configuration};
-use super::kubelet::Sandbox;
-use super::{Container, Host, Place};
+use super::kubelet::PodSandbox;
+use super::{Container, Host, Place, node_of};
 use crate::json::JsonExt;
 use crate::objects::selector::has_labels;
 use crate::objects::{PodExt, PodSpecExt, ResourceExt, ServiceExt};
@@ -45,7 +45,7 @@ pub(crate) fn node_address(index: usize) -> String {
 }
 
 /// Returns the address of a pod, which with `hostNetwork` is that of its node.
-pub(super) fn pod_address(world: &World, id: PodId, sandbox: &Sandbox) -> String {
+pub(super) fn pod_address(world: &World, id: PodId, sandbox: &PodSandbox) -> String {
     match node_of(world, id) {
         Some(node) if sandbox.pod.spec().uses_host_network() => node_address(node.index()),
         _ => sandbox.address.clone(),
@@ -258,8 +258,4 @@ impl<'a> Host<'a> {
         }
         Ok((port == NGINX_PORT).then_some(Listener::Nginx(place)))
     }
-}
-
-fn node_of(world: &World, pod: PodId) -> Option<NodeId> {
-    world.pod(pod)?.node_id()
 }

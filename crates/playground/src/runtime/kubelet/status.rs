@@ -1,0 +1,187 @@
+//! Tells the store and the model what the containers of a pod are doing.
+//!
+//! This is the only writer of a pod's status. It therefore also sets what the scheduler, the node
+//! lifecycle controller and the pod garbage collector would.
+//!
+//! Source: Kubernetes v1.34 `generateAPIPodStatus` in `pkg/kubelet/kubelet_pods.go`, and
+//! `pkg/kubelet/status`.
+
+use super::PodSync;
+use crate::json::{JsonExt, non_empty};
+use crate::objects::{PodSpecExt, ResourceExt, meta};
+use crate::runtime::container::{Container, State};
+use crate::runtime::network::{node_address, pod_address};
+use serde_json::{Value, json};
+use tsunagu_model::cluster::{Command, Node, PodPhase};
+use tsunagu_model::time::Millis;
+use tsunagu_printer::unschedulable_message;
+use tsunagu_printer::yaml::{remove_nulls, timestamp};
+
+impl PodSync<'_> {
+    /// Returns what the model does not know yet: whether the pod is ready, and whether it has ended.
+    pub(super) fn commands_for_model(&self) -> Vec<Command> {
+        let mut commands = Vec::new();
+        if self.pod.removed {
+            return commands;
+        }
+        let (_, main) = self.init_and_main_containers();
+        let are_ready = main.iter().all(Container::is_running) && self.are_probes_passing();
+        if self.pod.containers_ready != are_ready {
+            commands.push(Command::SetContainersReady(self.id, are_ready));
+        }
+        if self.pod.process_running
+            && self.pod.is_active()
+            && let Some(succeeded) = self.outcome()
+        {
+            let pod = self.id;
+            commands.push(Command::FinishPod { pod, succeeded });
+        }
+        commands
+    }
+
+    /// Returns whether the pod has succeeded, once none of its containers will run again.
+    fn outcome(&self) -> Option<bool> {
+        let (init, main) = self.init_and_main_containers();
+        let has_exited = |container: &Container| container.exit_code().is_some();
+        let has_failed =
+            |container: &Container| has_exited(container) && !container.has_succeeded();
+        if self.sandbox().failure.is_some() || init.iter().any(has_failed) {
+            return Some(false);
+        }
+        let have_succeeded = main.iter().all(Container::has_succeeded);
+        main.iter().all(has_exited).then_some(have_succeeded)
+    }
+
+    /// Those of the sidecars count too.
+    fn are_probes_passing(&self) -> bool {
+        let mut containers = self.containers().iter();
+        containers.all(|container| container.probes.is_ready())
+    }
+
+    /// Writes the status of the pod to the store, if it has changed.
+    pub(super) fn report_status(&mut self) {
+        let mut status = self.object.status().clone();
+        // A running pod that was taken over from a figure needs a status, even on a silent node.
+        let is_first_report =
+            self.pod.node.is_some() && status["containerStatuses"].is_null() && self.has_volumes();
+        if self.is_connected() || is_first_report {
+            self.set_container_statuses(&mut status);
+            self.set_pod_fields(&mut status);
+        }
+        // The pod garbage collector does this.
+        if self.pod.node.is_none() && self.object.is_terminating() {
+            status.set("/phase", "Failed");
+        }
+        let conditions = match self.pod.node {
+            Some((_, scheduled_at)) => self.conditions_on_node(&status, scheduled_at),
+            None => self.conditions_without_node(),
+        };
+        status.set("/conditions", conditions);
+        remove_nulls(&mut status);
+
+        self.store.set(&self.object.key, [(meta::STATUS, status)]);
+        if let Some(reported) = self.store.get(&self.object.key).cloned() {
+            self.sandbox_mut().pod = reported;
+        }
+    }
+
+    fn has_volumes(&self) -> bool {
+        self.sandbox().volumes.is_some()
+    }
+
+    fn set_container_statuses(&self, status: &mut Value) {
+        let (init, main) = self.init_and_main_containers();
+        let pending_reason = if init.is_empty() {
+            "ContainerCreating"
+        } else {
+            "PodInitializing"
+        };
+        let statuses = |containers: &[Container], specs: &[Value], is_init| {
+            let pairs = containers.iter().zip(specs);
+            non_empty(
+                pairs.map(|(container, spec)| container.status(spec, is_init, pending_reason)),
+            )
+        };
+        let spec = self.object.spec();
+        status.set(
+            "/initContainerStatuses",
+            statuses(init, spec.init_containers(), true),
+        );
+        status.set(
+            "/containerStatuses",
+            statuses(main, spec.containers(), false),
+        );
+    }
+
+    fn set_pod_fields(&self, status: &mut Value) {
+        let start_time = self.pod.node.map(|(_, since)| timestamp(since));
+        status.set("/startTime", start_time);
+        status.set("/phase", self.phase());
+        if self.has_volumes() {
+            json_patch::merge(status, &self.addresses());
+        }
+        let failure = self.sandbox().failure.as_ref();
+        status.set("/reason", failure.map(|failure| failure.reason));
+        status.set("/message", failure.map(|failure| &*failure.message));
+    }
+
+    fn phase(&self) -> &'static str {
+        let (_, main) = self.init_and_main_containers();
+        // Only a finalizer keeps the object of such a pod.
+        let is_shut_down = self.object.is_past_grace() && !self.pod.process_running;
+        match self.pod.phase {
+            PodPhase::Succeeded => "Succeeded",
+            PodPhase::Failed => "Failed",
+            _ if is_shut_down && main.iter().all(Container::has_succeeded) => "Succeeded",
+            _ if is_shut_down => "Failed",
+            _ if main.iter().all(Container::has_started) => "Running",
+            _ => "Pending",
+        }
+    }
+
+    /// Returns the fields of the status that have the addresses of the pod and of its node.
+    pub(super) fn addresses(&self) -> Value {
+        json!({
+            "hostIP": self.pod.node_id().map(|node| node_address(node.index())),
+            "podIP": pod_address(self.world, self.id, self.sandbox()),
+        })
+    }
+
+    /// `status` has the containers as they were last reported, which is all that the control plane
+    /// knows of a node that is cut off.
+    fn conditions_on_node(&self, status: &Value, scheduled_at: Millis) -> Value {
+        let (init, main) = self.init_and_main_containers();
+        let was_tried = |container: &Container| !matches!(container.state, State::New);
+        let is_initialized = init.is_empty() || main.iter().any(was_tried);
+
+        let reported = status["containerStatuses"].as_array();
+        let are_ready = reported.is_some_and(|all| all.iter().all(|one| one["ready"] == true))
+            && (!self.is_connected() || self.are_probes_passing());
+        let is_ready = are_ready && self.node().is_some_and(Node::is_ready) && self.pod.is_active();
+
+        let condition = |name: &str, holds: bool| json!({"type": name, "status": if holds { "True" } else { "False" }});
+        let mut scheduled = condition("PodScheduled", true);
+        scheduled.set("/lastTransitionTime", timestamp(scheduled_at));
+        json!([
+            condition("PodReadyToStartContainers", self.has_volumes()),
+            condition("Initialized", is_initialized),
+            self.object
+                .with_transition_time(condition("Ready", is_ready), self.world.now()),
+            condition("ContainersReady", are_ready),
+            scheduled,
+        ])
+    }
+
+    /// Returns null until the scheduler has failed to place the pod.
+    fn conditions_without_node(&self) -> Value {
+        if self.pod.unschedulable.is_empty() {
+            return Value::Null;
+        }
+        json!([{
+            "type": "PodScheduled",
+            "status": "False",
+            "reason": "Unschedulable",
+            "message": unschedulable_message(self.world, self.pod, &self.pod.unschedulable),
+        }])
+    }
+}

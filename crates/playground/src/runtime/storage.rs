@@ -1,0 +1,408 @@
+//! The storage behind PVs and snapshots: a cloud's disks, NFS servers, and directories of nodes.
+//!
+//! This is what a CSI driver talks to. The model decides when a volume is created, resized or
+//! deleted, and these functions do that to its files.
+//!
+//! Not modeled: caches. Every write reaches its disk at once.
+
+use super::{Runtime, node_disk, to_unix};
+use crate::json::JsonExt;
+use crate::objects::ResourceExt;
+use crate::objects::values::bytes;
+use crate::objects::volume::{self, csi_source};
+use crate::store::Object;
+use serde_json::Value;
+use std::rc::Rc;
+use tsunagu_model::cluster::{CsiDriver, Quantity, VolumeId, World};
+use tsunagu_model::time::Millis;
+use tsunagu_shell::{Disk, Errno, Inode, Mount, normalize, strip_directory};
+
+/// The NFS server that has the volumes of the Filestore driver, and exports nothing else.
+pub(crate) const FILESTORE_ADDRESS: &str = "10.0.0.2";
+/// The start of the path of a disk's device.
+pub(super) const DEVICE_PREFIX: &str = "/dev/nvme";
+/// The file that stands for a volume with `volumeMode: Block`.
+pub(super) const BLOCK_DEVICE: &str = "/device";
+/// The type of file system of everything that is reached over the network.
+pub(super) const NFS: &str = "nfs4";
+/// The size of an NFS export, whose PV limits nothing.
+const EXPORT_BYTES: u64 = 10 << 40;
+
+/// Where the files of a volume are.
+#[derive(Clone, PartialEq)]
+pub(crate) enum Source {
+    /// A whole disk, named `DRIVER^HANDLE`.
+    Disk(Rc<str>),
+    /// A path on the disk of an NFS server, named `SERVER:`.
+    Export(Rc<str>, String),
+    /// A path on whichever node mounts it.
+    Host(String),
+}
+
+/// A directory on a disk that holds the files of a PV.
+struct Replica {
+    disk: Rc<str>,
+    path: String,
+}
+
+impl Source {
+    /// Reads the spec of a PV, or a volume of a pod. Any other kind reads as a host path.
+    pub(crate) fn of(spec: &Value) -> Source {
+        if let Some(csi) = csi_source(spec) {
+            Source::of_csi(&csi)
+        } else if let Some(nfs) = spec.get("nfs") {
+            Source::export(nfs.text("/server"), nfs.text("/path"))
+        } else {
+            let directory = spec.get("local").unwrap_or(&spec["hostPath"]);
+            Source::Host(normalize(directory.text("/path")))
+        }
+    }
+
+    fn of_csi(csi: &Value) -> Source {
+        let (driver, handle) = (csi.text("/driver"), csi.text("/volumeHandle"));
+        let [server, share, below] =
+            ["server", "share", "subDir"].map(|key| csi["volumeAttributes"][key].text(""));
+        if !server.is_empty() {
+            Source::export(server, &format!("{share}/{below}"))
+        } else if driver.starts_with("efs.") && handle.starts_with("fs-") {
+            // The handle is a file system, and optionally a path and an access point.
+            let (server, path) = handle.split_once(':').unwrap_or((handle, ""));
+            Source::export(server, &path.replace(':', "/"))
+        } else {
+            Source::Disk(format!("{driver}^{handle}").into())
+        }
+    }
+
+    fn export(server: &str, path: &str) -> Source {
+        Source::Export(format!("{server}:").into(), normalize(path))
+    }
+
+    /// Returns the name of its disk, if it has a whole one.
+    fn disk(&self) -> Option<&Rc<str>> {
+        match self {
+            Source::Disk(name) => Some(name),
+            _ => None,
+        }
+    }
+}
+
+/// Finding the files of a PV.
+impl Runtime {
+    pub(crate) fn source(&self, volume: VolumeId) -> Option<&Source> {
+        self.sources.get(&volume)
+    }
+
+    /// Returns the PVs that stand for a disk, or once did. One that is imported again has several.
+    pub(super) fn volumes_on(&self, disk: &str) -> impl Iterator<Item = VolumeId> {
+        self.sources
+            .iter()
+            .filter(move |(_, source)| source.disk().is_some_and(|name| **name == *disk))
+            .map(|(id, _)| *id)
+    }
+
+    /// Returns the disk of a PV, unless the PV is only a directory of a node or a server.
+    pub(crate) fn own_disk(&self, id: VolumeId) -> Option<&Disk> {
+        self.disks.get(self.source(id)?.disk()?)
+    }
+
+    /// Returns the root directory of a PV, or what that last was. For a host path, it is the first
+    /// one that a node has.
+    pub(crate) fn contents(&self, world: &World, id: VolumeId) -> Option<&Inode> {
+        if let Some(last) = self.destroyed.get(&id) {
+            return last.as_ref();
+        }
+        self.replicas(world, id)
+            .iter()
+            .find_map(|replica| self.disks.get(&replica.disk)?.get(&replica.path))
+    }
+
+    pub(crate) fn is_destroyed(&self, volume: VolumeId) -> bool {
+        self.destroyed.contains_key(&volume)
+    }
+
+    /// Returns all disks but those of volumes that may be corrupt.
+    pub(crate) fn intact_disks(&self, world: &World) -> impl Iterator<Item = &Disk> {
+        let damaged: Vec<Replica> = world
+            .volumes()
+            .filter(|(_, volume)| volume.damage().is_some())
+            .flat_map(|(id, _)| self.replicas(world, id))
+            .collect();
+        self.disks
+            .iter()
+            .filter(move |(name, _)| damaged.iter().all(|replica| replica.disk != **name))
+            .map(|(_, disk)| disk)
+    }
+
+    /// Returns where the files of a PV can be. A host path has a place on each node that may use it.
+    fn replicas(&self, world: &World, id: VolumeId) -> Vec<Replica> {
+        let replica = |disk: Rc<str>, path: &str| Replica {
+            disk,
+            path: path.into(),
+        };
+        match (self.source(id), world.volume(id)) {
+            (Some(Source::Disk(name)), _) => vec![replica(name.clone(), "/")],
+            (Some(Source::Export(server, path)), _) => vec![replica(server.clone(), path)],
+            (Some(Source::Host(path)), Some(volume)) => world
+                .nodes()
+                .filter(|(_, node)| volume.spec.is_accessible_from(&node.labels))
+                .map(|(node, _)| replica(node_disk(world, node), path))
+                .collect(),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Runs an action on each disk that can have the files of a PV, with their path there.
+    fn change_replicas(&mut self, world: &World, id: VolumeId, action: impl Fn(&mut Disk, &str)) {
+        for replica in self.replicas(world, id) {
+            if let Some(disk) = self.disks.get_mut(&replica.disk) {
+                action(disk, &replica.path);
+            }
+        }
+    }
+}
+
+/// The life of a PV.
+impl Runtime {
+    /// Registers a PV, unless it is known. If it has a disk of its own that does not exist yet, that
+    /// starts with `contents`, or else formatted.
+    pub(crate) fn add_volume(
+        &mut self,
+        world: &World,
+        id: VolumeId,
+        object: &Object,
+        contents: Option<Inode>,
+    ) {
+        let (Some(volume), Some(driver), None) =
+            (world.volume(id), world.driver_of(id), self.source(id))
+        else {
+            return;
+        };
+        let source = Source::of(object.spec());
+        if let Source::Disk(name) = &source
+            && !self.disks.contains_key(name)
+        {
+            let new_disk = NewDisk {
+                object,
+                driver,
+                size: bytes(&volume.spec.size),
+                is_block: volume.spec.block,
+                now: to_unix(world.now()),
+            };
+            let disk = new_disk.create(id, contents);
+            self.disks.insert(name.clone(), disk);
+        }
+        Rc::make_mut(&mut self.sources).insert(id, source);
+    }
+
+    /// Creates the directory of a PV on its node or its server, as a provisioner does.
+    pub(crate) fn create_directory(&mut self, world: &World, id: VolumeId) {
+        self.change_replicas(world, id, |disk, path| {
+            if disk.get(path).is_none() {
+                // On a full disk, the mount fails later.
+                let _ = disk.install(path, Inode::directory(0o777, to_unix(world.now())));
+            }
+        });
+    }
+
+    /// Writes a file to the root of a PV, unless its storage is gone or full.
+    pub(crate) fn install(&mut self, world: &World, id: VolumeId, name: &str, text: &str) {
+        self.change_replicas(world, id, |disk, path| {
+            let file = Inode::file(text, 0o644, to_unix(world.now()));
+            let _ = disk.install(&normalize(&format!("{path}/{name}")), file);
+        });
+    }
+
+    /// Grows the disk of a PV to at least `size`.
+    pub(crate) fn resize(&mut self, volume: VolumeId, size: &Quantity) {
+        if let Some(Source::Disk(name)) = self.sources.get(&volume)
+            && let Some(disk) = self.disks.get_mut(name)
+        {
+            disk.capacity = disk.capacity.max(bytes(size));
+        }
+    }
+
+    /// Deletes the files of a PV, but not its directory.
+    pub(crate) fn scrub(&mut self, world: &World, id: VolumeId) {
+        self.change_replicas(world, id, |disk, path| {
+            let directory = disk.get(path).cloned();
+            for (name, _) in directory.iter().flat_map(Inode::entries) {
+                disk.remove(&normalize(&format!("{path}/{name}")));
+            }
+        });
+    }
+
+    /// Deletes the storage behind a PV, and so behind any other PV for the same disk.
+    pub(crate) fn destroy(&mut self, world: &World, id: VolumeId) {
+        let Some(source) = self.source(id).cloned() else {
+            return;
+        };
+        let contents = self.contents(world, id).cloned();
+        let affected = match &source {
+            Source::Disk(name) => {
+                self.disks.remove(name);
+                self.volumes_on(name).collect()
+            }
+            Source::Export(..) | Source::Host(_) => {
+                self.change_replicas(world, id, Disk::remove);
+                vec![id]
+            }
+        };
+        for volume in affected {
+            self.destroyed.insert(volume, contents.clone());
+        }
+    }
+}
+
+/// Snapshots, each of which is a copy of a disk.
+impl Runtime {
+    /// Does nothing for a PV without a disk of its own.
+    pub(crate) fn take_snapshot(&mut self, volume: VolumeId, handle: &str) {
+        if let Some(disk) = self.own_disk(volume).cloned() {
+            self.disks.insert(snapshot_disk(handle), disk);
+        }
+    }
+
+    pub(crate) fn snapshot(&self, handle: &str) -> Option<&Disk> {
+        self.disks.get(&snapshot_disk(handle))
+    }
+
+    pub(crate) fn delete_snapshot(&mut self, handle: &str) {
+        self.disks.remove(&snapshot_disk(handle));
+    }
+}
+
+/// NFS servers. One that has the volumes of a CSI driver exports those, and any other every path.
+impl Runtime {
+    /// Returns whether a PV or a pod has named this server.
+    pub(super) fn has_server(&self, server: &str) -> bool {
+        let prefix = format!("{server}:");
+        let is_export =
+            |source: &Source| matches!(source, Source::Export(name, _) if **name == prefix);
+        server == FILESTORE_ADDRESS
+            || self
+                .disks
+                .values()
+                .any(|disk| disk.device.starts_with(&prefix))
+            || self.sources.values().any(is_export)
+    }
+
+    /// Returns a mount of a path on a server such as `nfs.example:`, or the reason that `mount.nfs`
+    /// gives.
+    pub(super) fn export(
+        &mut self,
+        server: &str,
+        path: &str,
+        now: Millis,
+    ) -> Result<Mount, String> {
+        let is_filestore = server.strip_suffix(':') == Some(FILESTORE_ADDRESS);
+        if is_filestore || self.shares(server).next().is_some() {
+            return self.export_share(server, path);
+        }
+
+        let empty = Inode::directory(0o777, to_unix(now));
+        let disk = self.disks.entry(server.into());
+        let disk = disk.or_insert_with(|| Disk::new(server, NFS, EXPORT_BYTES, empty.clone()));
+        if disk.get(path).is_none() {
+            disk.install(path, empty)
+                .map_err(|errno| errno.to_string())?;
+        }
+        Ok(Mount {
+            source: path.into(),
+            ..Mount::root(server.into())
+        })
+    }
+
+    fn export_share(&self, server: &str, path: &str) -> Result<Mount, String> {
+        let address = format!("{server}{path}");
+        for (name, disk) in self.shares(server) {
+            if let Some(rest) = strip_directory(&address, &disk.device)
+                && disk.get(rest).is_some()
+            {
+                return Ok(Mount {
+                    source: normalize(rest),
+                    ..Mount::root(name.clone())
+                });
+            }
+        }
+        let reason = Errno::NotFound;
+        Err(format!(
+            "mounting {address} failed, reason given by server: {reason}"
+        ))
+    }
+
+    /// Returns the disks of the PVs that a CSI driver keeps on a server, with their names.
+    fn shares(&self, server: &str) -> impl Iterator<Item = (&Rc<str>, &Disk)> {
+        self.sources
+            .values()
+            .filter_map(|source| self.disks.get_key_value(source.disk()?))
+            .filter(move |(_, disk)| disk.device.starts_with(server))
+    }
+}
+
+/// A request to a CSI driver for the disk of a PV.
+struct NewDisk<'a> {
+    object: &'a Object,
+    driver: &'a CsiDriver,
+    /// In bytes.
+    size: u64,
+    is_block: bool,
+    /// In Unix milliseconds.
+    now: u64,
+}
+
+impl NewDisk<'_> {
+    fn create(&self, id: VolumeId, contents: Option<Inode>) -> Disk {
+        let is_empty = contents.is_none();
+        let mut disk = if self.driver.attach_required || self.driver.topology_key.is_some() {
+            self.device(id, contents)
+        } else {
+            self.share(contents)
+        };
+        if is_empty && let Some((path, inode)) = self.first_file() {
+            // A tiny disk may have no room for it.
+            let _ = disk.install(path, inode);
+        }
+        disk
+    }
+
+    fn device(&self, id: VolumeId, contents: Option<Inode>) -> Disk {
+        let device = format!("{DEVICE_PREFIX}{}n1", id.index() + 1);
+        let format = if self.is_xfs() { "xfs" } else { "ext4" };
+        let root = contents.unwrap_or(Inode::directory(0o755, self.now));
+        Disk::new(&device, format, self.size, root)
+    }
+
+    fn share(&self, contents: Option<Inode>) -> Disk {
+        let driver = self.driver.name.as_str();
+        let has_quota = !driver.contains("nfs") && !driver.starts_with("efs");
+        let capacity = if has_quota { self.size } else { EXPORT_BYTES };
+
+        // Filestore names its server, and lets only root write.
+        let attributes = self.object.at(volume::CSI_ATTRIBUTES);
+        let (device, mode) = match ["ip", "volume"].map(|key| attributes[key].text("")) {
+            ["", _] | [_, ""] => (format!("{driver}:/{}", self.object.key.name), 0o777),
+            [server, share] => (format!("{server}:/{share}"), 0o755),
+        };
+        let root = contents.unwrap_or(Inode::directory(mode, self.now));
+        Disk::new(&device, NFS, capacity, root)
+    }
+
+    /// Returns what even an empty volume has. `lost+found` is what keeps databases from starting.
+    fn first_file(&self) -> Option<(&'static str, Inode)> {
+        if self.is_block {
+            Some((BLOCK_DEVICE, Inode::block_device(self.now)))
+        } else if self.driver.attach_required && !self.is_xfs() {
+            Some(("/lost+found", Inode::directory(0o700, self.now)))
+        } else {
+            None
+        }
+    }
+
+    fn is_xfs(&self) -> bool {
+        csi_source(self.object.spec()).is_some_and(|csi| csi["fsType"] == "xfs")
+    }
+}
+
+fn snapshot_disk(handle: &str) -> Rc<str> {
+    format!("snapshot {handle}").into()
+}

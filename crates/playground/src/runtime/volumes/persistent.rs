@@ -1,0 +1,162 @@
+//! The volumes whose files outlive the pod: PVs of every kind, and `nfs`.
+//!
+//! Source: Kubernetes v1.34 `pkg/kubelet/volumemanager/populator`, and `csi`, `local` and `nfs` in
+//! `pkg/volume`.
+
+use super::errors::{MountStep, check_disk, check_nfs, mount_failed, mount_options};
+use super::host_path::DIRECTORY_MODE;
+use super::{Backing, MountedVolume, Mounter, is_used_in};
+use crate::json::JsonExt;
+use crate::objects::volume::csi_source;
+use crate::objects::{ResourceExt, StorageExt, VolumeExt};
+use crate::runtime::Source;
+use crate::runtime::storage::{BLOCK_DEVICE, NFS};
+use crate::store::{Kind, Object};
+use serde_json::Value;
+use tsunagu_model::names::Name;
+use tsunagu_shell::{Disk, Mount};
+
+impl<'a> Mounter<'a> {
+    pub(super) fn mount_nfs(&mut self, volume: &Value) -> Result<MountedVolume, String> {
+        let mount = self.open_source(volume, DIRECTORY_MODE)?;
+        self.publish(mount, self.directory("nfs"), Backing::Other)
+    }
+
+    /// Mounts the PV behind a volume of the kind `persistentVolumeClaim` or `ephemeral`, whose
+    /// settings are `source`.
+    pub(super) fn mount_claim(
+        &mut self,
+        volume: &Value,
+        source: &Value,
+    ) -> Result<MountedVolume, String> {
+        self.step = MountStep::ProcessClaim;
+        let persistent = self.bound_volume(volume)?;
+        self.name = persistent.key.name.to_string();
+        self.step = MountStep::SetUp;
+
+        // The provisioners of host paths let everybody write.
+        let mode = match persistent.provisioned_by() {
+            Some(_) => 0o777,
+            None => DIRECTORY_MODE,
+        };
+        let mut mount = self.open_source(persistent.spec(), mode)?;
+        mount.is_read_only |= source["readOnly"] == true;
+        self.stage(persistent, &mut mount)?;
+
+        // The kubelet leaves the owners alone on NFS and on a `hostPath`.
+        let takes_group =
+            self.csi_disk(persistent, &mount).is_some() || persistent.spec()["local"].is_object();
+        if takes_group && !mount.is_read_only {
+            self.apply_fs_group(&mount);
+        }
+        self.publish(mount, self.csi_target(), Backing::Other)
+    }
+
+    /// Returns the PV of a volume. Fails if there is none, or if the pod uses a file system as a
+    /// device or the other way round.
+    fn bound_volume(&self, volume: &Value) -> Result<&'a Object, String> {
+        let mut claims = self.pod.claims();
+        let (_, claim) = claims.find(|(own, _)| *own == volume).ok_or("no PVC")?;
+        let (namespace, name) = (&claim.namespace, &claim.name);
+        let persistent = self
+            .volume_bound_to(namespace, name)
+            .ok_or_else(|| format!("error processing PVC {namespace}/{name}: PVC is not bound"))?;
+
+        let name = &self.name;
+        let is_used_as_device = is_used_in(self.pod, "volumeDevices", name);
+        let (mode, list) = match (persistent.is_block(), is_used_as_device) {
+            (false, true) => ("Filesystem", "volumeDevices"),
+            (true, false) => ("Block", "volumeMounts"),
+            _ => return Ok(persistent),
+        };
+        Err(format!(
+            "volume {name} has volumeMode {mode}, but is specified in {list}"
+        ))
+    }
+
+    /// Asks the model, since a PVC in the store may name a PV that it is not bound to.
+    fn volume_bound_to(&self, namespace: &str, claim: &str) -> Option<&'a Object> {
+        let [namespace, claim] = [namespace, claim].map(Name::new_unchecked);
+        let claim = self
+            .world
+            .claim(self.world.claim_named(&namespace, &claim)?)?;
+        let name = self.world.volume(claim.volume?)?.spec.name.as_str();
+        self.store.get(&Kind::VOLUME.key("", name))
+    }
+
+    /// Does what `NodeStageVolume` does for a CSI volume: it finds the device of a block volume, and
+    /// checks that a file system can be made and mounted.
+    fn stage(&mut self, persistent: &Object, mount: &mut Mount) -> Result<(), String> {
+        let Some(csi) = csi_source(persistent.spec()) else {
+            return Ok(());
+        };
+        if persistent.is_block() {
+            mount.source = BLOCK_DEVICE.into();
+            return Ok(());
+        }
+        // A driver may serve a disk that several nodes share through NFS.
+        let is_shared = persistent.has_access_mode("ReadWriteMany");
+        let Some(disk) = self.csi_disk(persistent, mount).filter(|_| !is_shared) else {
+            return Ok(());
+        };
+        let device = disk.device.clone();
+        self.step = MountStep::CsiStage;
+        let target = format!(
+            "/var/lib/kubelet/plugins/kubernetes.io/csi/pv/{}/globalmount",
+            self.name
+        );
+        check_disk(persistent.spec(), csi.text("/fsType"), &device, &target)
+    }
+
+    /// Returns the disk that a mount leads to, if a CSI driver provides it as a device.
+    fn csi_disk(&self, persistent: &Object, mount: &Mount) -> Option<&Disk> {
+        csi_source(persistent.spec())?;
+        let disk = self.runtime.disks.get(&mount.disk);
+        disk.filter(|disk| disk.format != NFS)
+    }
+
+    /// Returns where the node has a PV. Here, that is the same for every kind.
+    fn csi_target(&self) -> String {
+        self.directory("csi") + "/mount"
+    }
+
+    /// Opens the source in the spec of a PV or in a volume. A new host path gets `mode`.
+    pub(super) fn open_source(&mut self, spec: &Value, mode: u32) -> Result<Mount, String> {
+        let mut mount = match Source::of(spec) {
+            Source::Disk(name) => Mount::root(name),
+            Source::Export(server, path) => self.open_export(spec, &server, &path)?,
+            Source::Host(path) if spec["local"].is_object() => {
+                self.step = MountStep::NewMounter;
+                self.open_host_path(&path, "Directory", mode)
+                    .map_err(|_| format!("path \"{path}\" does not exist"))?
+            }
+            Source::Host(path) => self.open_host_path(&path, spec.text("/hostPath/type"), mode)?,
+        };
+
+        mount.is_read_only |= mount_options(spec).any(|option| option == "ro")
+            || spec.at("/nfs/readOnly") == true
+            || csi_source(spec).is_some_and(|csi| csi["readOnly"] == true);
+        let others = mount_options(spec).filter(|option| !["ro", "rw"].contains(option));
+        let others = others.collect::<Vec<_>>().join(",");
+        if !others.is_empty() {
+            mount.options = others.into();
+        }
+        Ok(mount)
+    }
+
+    /// `server` ends with a colon.
+    fn open_export(&mut self, spec: &Value, server: &str, path: &str) -> Result<Mount, String> {
+        let target = if spec["csi"].is_object() {
+            self.step = MountStep::CsiPublish;
+            self.csi_target()
+        } else {
+            self.directory("nfs")
+        };
+        check_nfs(self.store, spec, server.trim_end_matches(':'))
+            .and_then(|()| self.runtime.export(server, path, self.world.now()))
+            .map_err(|reason| {
+                let operands = format!("{server}{path} {target}");
+                mount_failed(spec, "nfs", &operands, &format!("mount.nfs: {reason}"))
+            })
+    }
+}
