@@ -7,6 +7,7 @@ use tsunagu_shell::{Call, Result, STDERR, Stop};
 pub(crate) enum Exit {
     /// It prints this text, and exits with this code.
     Code(u8, String),
+    /// It has to wait, or has met something that is not simulated. The shell handles both.
     Stop(Stop),
 }
 
@@ -14,14 +15,17 @@ pub(crate) enum Exit {
 pub(crate) type Attempt<T = ()> = std::result::Result<T, Exit>;
 
 impl Exit {
+    /// Creates one with the exit code 1.
     pub(crate) fn failed(text: impl Display) -> Exit {
         Exit::Code(1, text.to_string())
     }
 
+    /// Creates one that aborts the process, because `what` is not simulated.
     pub(crate) fn unsupported(what: impl Display) -> Exit {
         Stop::unsupported(what).into()
     }
 
+    /// Sets the exit code and prints the text as an error, or returns the stop for the shell.
     pub(crate) fn report(self, call: &mut Call<'_>) -> Result {
         match self {
             Exit::Code(status, text) => {

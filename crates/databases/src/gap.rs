@@ -4,44 +4,66 @@ use crate::exit::Exit;
 use tsunagu_i18n::{Text, localized};
 use tsunagu_shell::{Abort, Stop};
 
+/// A reason to stop the simulation instead of guessing what a real server does.
 pub(crate) enum Gap<'a> {
+    /// How this text compares depends on the collation.
     Collation(&'a str),
-    /// A value and a type.
-    Conversion(&'a str, &'a str),
+    /// A real server would round this text, or read it by rules of its own.
+    Conversion { text: &'a str, type_name: &'a str },
+    /// The operands have types that a real server would coerce or reject.
     MixedTypes,
+    /// An `INSERT` gives the IDs of some rows, and leaves the others to `AUTO_INCREMENT`.
     MixedIds,
+    /// A table has too many columns, or may exceed a limit of InnoDB.
     LargeTable,
+    /// A condition is an operand without parentheses, as in `a < b = c`.
     Grouping,
+    /// This reserved word is used as a name, without quotes.
     ReservedWord(&'a str),
-    /// The complaint of `sqlparser`.
+    /// `sqlparser` refuses a statement with this complaint.
     Syntax(&'a str),
+    /// This name is not [simple](crate::sql::is_simple_name), or has the wrong quotes.
     Name(&'a str),
+    /// This file of a server is missing, unreadable or in an unknown format.
     DamagedFile(&'a str),
+    /// This configuration file or directory is not the one of the image.
     Configuration(&'a str),
+    /// The data directory has the [marker](crate::startup::UNFINISHED) of its init scripts.
     UnfinishedInitialization,
+    /// The data files are of another version, which a real server may upgrade or refuse.
     OtherVersion,
+    /// A client has connected to the port of another product.
     OtherProtocol,
+    /// A server is started as a background job.
     Background,
+    /// The machine already has a server, or something listens on the port.
     SecondServer,
+    /// A statement begins or ends a transaction.
     Transaction,
+    /// psql gets a backslash command that it does not have here.
     MetaCommand,
-    /// The word at which a statement leaves the subset.
+    /// A statement leaves the subset at this word.
     Rest(&'a str),
+    /// `mysqld` starts as root without `--user`.
     Root,
+    /// An old image of PostgreSQL starts without a password.
     NoPassword,
+    /// A client would ask for a password at the terminal, while its input is redirected.
     PasswordPrompt,
 }
 
 impl Gap<'_> {
+    /// Returns the phrase that the reader sees in the “not simulated” message.
     pub(crate) fn text(self) -> Text {
         match self {
             Gap::Collation(text) => localized!(
                 "'{text}' の比較は照合順序によって変わる",
                 "how '{text}' compares depends on the collation"
             ),
-            Gap::Conversion(text, ty) => {
-                localized!("'{text}' から {ty} への変換", "converting '{text}' to {ty}")
-            }
+            Gap::Conversion { text, type_name } => localized!(
+                "'{text}' から {type_name} への変換",
+                "converting '{text}' to {type_name}"
+            ),
             Gap::MixedTypes => localized!("この型の組み合わせ", "this combination of types"),
             Gap::MixedIds => localized!(
                 "指定した ID と自動採番の ID が混在する文",

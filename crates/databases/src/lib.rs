@@ -3,6 +3,11 @@
 //! They are programs of [`tsunagu_shell`], and keep their data in its files. They model how a
 //! server starts on those files, and enough commands to write data and read it back. Anything else
 //! aborts the process as unsupported. A [`Host`] supplies the machine and the network.
+//!
+//! A container starts in `entry_point`, which initializes an empty data directory. `lifecycle` then
+//! starts the [`Server`], and hands it to the host. A `client` reaches the server through the host,
+//! and does the server's work within its own call. `postgres`, `mysql` and `redis` have what is
+//! specific to a product, and `sql` has the statements that the first two share.
 
 mod client;
 mod entry_point;
@@ -23,7 +28,7 @@ pub use rows::{has_rows, last_rows};
 pub use server::Server;
 
 use jiff::civil::DateTime;
-use tsunagu_shell::{Abort, Call, Environment, Errno, Files, Result, Stop, Wait};
+use tsunagu_shell::{Abort, Call, Environment, Errno, Files, Result};
 
 /// The clients, which run on any machine.
 pub const CLIENTS: [&str; 7] = [
@@ -48,13 +53,13 @@ pub const ENTRY_POINT: &str = "docker-entrypoint.sh";
 
 /// The machine on which a program runs. It has at most one server.
 pub trait Host {
-    /// Returns the server that is installed.
+    /// Returns the server that the machine's image has, if any.
     fn release(&self) -> Option<Release>;
 
     /// Returns the files as a process sees them.
     fn files(&mut self, environment: &Environment) -> Files<'_>;
 
-    /// Returns the server that is running.
+    /// Returns the server that is running on this machine, if any.
     fn server(&self) -> Option<&Server>;
 
     /// Makes a server the running one. The host has to [tick](Server::tick) it, and once it
@@ -90,7 +95,7 @@ pub struct Connection {
     pub server: u64,
     /// The IP address that the client has connected to, which is empty for a Unix socket.
     pub address: String,
-    /// The IP address from which the server sees it come, likewise.
+    /// The client's IP address as the server sees it, which is empty for a Unix socket.
     pub source: String,
 }
 
@@ -110,15 +115,14 @@ pub enum ConnectError {
 /// Returns why the program did not reach its end.
 pub fn run(call: &mut Call<'_>, host: &mut impl Host) -> Result {
     if call.recall::<lifecycle::Serving>().is_some() {
-        return host
-            .server()
-            .map_or(Ok(()), |_| Err(Stop::Wait(Wait::Forever)));
+        return lifecycle::wait_until_stopped(host);
     }
+    if matches!(call.arguments, [option] if option == "--version" || option == "-V") {
+        call.print(format!("{} (stand-in)", call.name));
+        return Ok(());
+    }
+
     match (call.name, host.release()) {
-        (name, _) if matches!(call.arguments, [it] if it == "--version" || it == "-V") => {
-            call.print(format!("{name} (stand-in)"));
-            Ok(())
-        }
         ("psql", _) => client::run::<postgres::Psql>(call, host),
         ("pg_isready", _) => postgres::is_ready(call, host),
         ("mysql" | "mariadb", _) => client::run::<mysql::Monitor>(call, host),
@@ -130,38 +134,35 @@ pub fn run(call: &mut Call<'_>, host: &mut impl Host) -> Result {
     }
 }
 
+/// Reads a whole file. One that is too large to be held as text gives [`Errno::FileTooLarge`].
 fn read_text(files: &Files<'_>, path: &str) -> std::result::Result<String, Errno> {
     files.read(path)?.text().map_err(|_| Errno::FileTooLarge)
 }
 
 /// Returns an exported variable, unless it is empty.
 fn variable(call: &Call<'_>, name: &str) -> Option<String> {
-    call.environment
-        .exported(name)
-        .filter(|it| !it.is_empty())
-        .map(Into::into)
+    let text = call.environment.exported(name)?;
+    (!text.is_empty()).then(|| text.into())
 }
 
+/// Returns whether a word is in a list whose words are separated by white space.
 fn has_word(list: &str, word: &str) -> bool {
-    list.split_ascii_whitespace().any(|it| it == word)
+    list.split_ascii_whitespace().any(|listed| listed == word)
 }
 
-/// Converts Unix milliseconds to UTC.
-fn civil(time: u64) -> DateTime {
+/// Converts Unix milliseconds to a date and a time in UTC.
+fn utc(time: u64) -> DateTime {
     let time = jiff::Timestamp::from_millisecond(time as i64).unwrap_or_default();
     jiff::tz::Offset::UTC.to_datetime(time)
 }
 
 /// Shortens a command to one line for a message.
 fn excerpt(text: &str) -> String {
-    const LENGTH: usize = 120;
-    let line = Vec::from_iter(text.split_whitespace()).join(" ");
-    format!(
-        "{line:.LENGTH$}{}",
-        if line.chars().count() > LENGTH {
-            "…"
-        } else {
-            ""
-        }
-    )
+    const MAX_CHARACTERS: usize = 120;
+    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    if line.chars().count() > MAX_CHARACTERS {
+        format!("{line:.MAX_CHARACTERS$}…")
+    } else {
+        line
+    }
 }

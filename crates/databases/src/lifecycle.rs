@@ -1,5 +1,11 @@
 //! Starts, runs and stops a server in the way of its product.
+//!
+//! The program of a server only starts it. It hands the [`Server`] to the host, and then waits
+//! until the host has removed it.
+//!
+//! Not modeled: the time that a start or a shutdown takes, and servers in background jobs.
 
+use crate::exit::Attempt;
 use crate::gap::Gap;
 use crate::server::Phase;
 use crate::{Host, Product, Release, Server, mysql, postgres, redis};
@@ -9,33 +15,52 @@ use tsunagu_shell::{Call, Files, Result, STDERR, Stop, Wait};
 #[derive(Clone)]
 pub(crate) struct Serving;
 
-/// Runs the program of a server.
+/// Runs the program of a server, which exits with the real messages if it cannot start.
 pub(crate) fn run(call: &mut Call<'_>, host: &mut impl Host, release: Release) -> Result {
     if call.is_background {
         return Err(Gap::Background.into());
     }
-    if host.server().is_some_and(|it| it.phase == Phase::Ready) {
+    // One that is still initializing is the entry point's, and this one replaces it.
+    if host
+        .server()
+        .is_some_and(|server| server.phase == Phase::Ready)
+    {
         return Err(Gap::SecondServer.into());
     }
-    let user = call.environment.user.clone();
+
+    let mut server = match start(call, host, release) {
+        Ok(server) => server,
+        Err(exit) => return exit.report(call),
+    };
+    let is_port_taken = matches!(host.connect(Some("127.0.0.1"), server.port), Ok(Ok(_)));
+    if is_port_taken {
+        return Err(Gap::SecondServer.into());
+    }
+
+    call.write(STDERR, server.take_log());
+    host.listen(server);
+    call.remember(Serving);
+    Err(Stop::Wait(Wait::Forever))
+}
+
+/// Continues the program of a server after it was woken. It ends once the server is gone.
+pub(crate) fn wait_until_stopped(host: &impl Host) -> Result {
+    match host.server() {
+        Some(_) => Err(Stop::Wait(Wait::Forever)),
+        None => Ok(()),
+    }
+}
+
+fn start(call: &mut Call<'_>, host: &mut impl Host, release: Release) -> Attempt<Server> {
+    // `mysqld --user` changes the user, which must not outlast this call.
+    let caller = call.environment.user.clone();
     let started = match release.product {
         Product::Postgres => postgres::start(call, host, release),
         Product::MySql | Product::MariaDb => mysql::start(call, host, release),
         Product::Redis => redis::start(call, host, release),
     };
-    call.environment.user = user;
-    match started {
-        Ok(server) if matches!(host.connect(Some("127.0.0.1"), server.port), Ok(Ok(_))) => {
-            Err(Gap::SecondServer.into())
-        }
-        Ok(mut server) => {
-            call.write(STDERR, server.take_log());
-            host.listen(server);
-            call.remember(Serving);
-            Err(Stop::Wait(Wait::Forever))
-        }
-        Err(exit) => exit.report(call),
-    }
+    call.environment.user = caller;
+    started
 }
 
 impl Server {
@@ -52,8 +77,10 @@ impl Server {
 
     /// Sends it the stop signal of its image. Redis goes on if it cannot save.
     pub fn terminate(&mut self, files: &mut Files<'_>) {
+        if self.phase != Phase::Ready {
+            return;
+        }
         match self.release().product {
-            _ if self.phase != Phase::Ready => {}
             Product::Postgres => postgres::shut_down(self, files),
             Product::MySql | Product::MariaDb => mysql::shut_down(self, files),
             Product::Redis => redis::shut_down(self, files, None),

@@ -155,7 +155,7 @@ fn abort(server: &Server, now: u64, code: &str, reason: &str) -> Exit {
 fn entry_point_line(call: &Call<'_>, level: &str, text: &str) -> String {
     format!(
         "{} [{level}] [Entrypoint]: {text}",
-        crate::civil(call.now).strftime("%F %T+00:00")
+        crate::utc(call.now).strftime("%F %T+00:00")
     )
 }
 

@@ -148,7 +148,7 @@ fn append(server: &mut Server, files: &mut Files<'_>) {
         let path = append_only_file(server);
         let written = files.atomically(|files| {
             files.create_directories(path.rsplit_once('/').unwrap_or_default().0)?;
-            rows::replace(files, &[(path, Some(encode(server)))]).map_err(|it| it.1)
+            rows::replace(files, &[(path, Some(encode(server)))]).map_err(|error| error.errno)
         });
         server.redis.append_error = written.err();
     }

@@ -1,4 +1,5 @@
-//! A running server.
+//! The process of a running server, whichever its product. The [`Host`](crate::Host) keeps it
+//! between calls.
 
 use crate::exit::Exit;
 use crate::redis::memory::Memory;
@@ -11,6 +12,7 @@ use tsunagu_shell::{Call, Environment, User};
 #[derive(Clone, PartialEq, Eq)]
 pub struct Server {
     pub(crate) directory: DataDirectory,
+    /// The port that is configured, even while the server does not listen on it.
     pub(crate) port: u16,
     pub(crate) phase: Phase,
     user: User,
@@ -20,18 +22,24 @@ pub struct Server {
     pub(crate) timer: Option<u64>,
     /// Whether PostgreSQL lets other machines in without a password.
     pub(crate) trusts_all: bool,
+    /// The keys and settings of Redis. It stays empty in the other products.
     pub(crate) redis: Memory,
 }
 
+/// Which connections a server accepts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Phase {
     /// It has only its Unix socket, for the image's init scripts.
     Initializing,
+    /// It has its TCP port too.
     Ready,
+    /// It has shut down, and waits for the host to remove it.
     Stopped,
 }
 
 impl Server {
+    /// Creates one that is ready, and runs as the user of the calling process. `directory` may be
+    /// relative to the working directory.
     pub(crate) fn new(call: &Call<'_>, release: Release, directory: &str, port: u16) -> Server {
         Server {
             directory: DataDirectory {
@@ -91,13 +99,20 @@ impl Server {
         std::mem::take(&mut self.log)
     }
 
+    /// Adds one or more lines to the log. `now` is in Unix milliseconds.
     pub(crate) fn log(&mut self, now: u64, text: impl Display) {
         self.log += &self.stamp(now, text);
     }
 
+    /// Returns how its program ends if it cannot start: with the log so far, and then the reason.
+    pub(crate) fn fatal(&self, now: u64, reason: impl Display) -> Exit {
+        let log = self.log.clone() + &self.stamp(now, reason);
+        Exit::failed(log.trim_end())
+    }
+
     /// Starts each line with the time, in the format of the real server.
     fn stamp(&self, now: u64, text: impl Display) -> String {
-        let prefix = crate::civil(now).strftime(match self.release().product {
+        let prefix = crate::utc(now).strftime(match self.release().product {
             Product::Postgres => "%F %T%.3f UTC [1]",
             Product::MySql => "%FT%T%.6fZ 0",
             Product::MariaDb => "%F %k:%M:%S 0",
@@ -107,10 +122,5 @@ impl Server {
             .lines()
             .map(|line| format!("{prefix} {line}\n"))
             .collect()
-    }
-
-    /// Ends its program with its log, and why it cannot start.
-    pub(crate) fn fatal(&self, now: u64, text: impl Display) -> Exit {
-        Exit::failed((self.log.clone() + &self.stamp(now, text)).trim_end())
     }
 }

@@ -13,6 +13,8 @@ pub(crate) mod syntax;
 pub(crate) mod value;
 mod write;
 
+pub(crate) use syntax::is_simple_name;
+
 use crate::Release;
 use crate::gap::Gap;
 use crate::rows::Row;

@@ -1,9 +1,11 @@
 //! The steps that the servers and the entry points of their images have in common.
+//!
+//! Source: `docker-entrypoint.sh` in docker-library/postgres and docker-library/mysql.
 
 use crate::exit::{Attempt, Exit};
 use crate::gap::Gap;
+use crate::sql::is_simple_name;
 use crate::sql::storage::Catalog;
-use crate::sql::syntax::is_simple_name;
 use crate::{Host, Server, read_text, variable};
 use tsunagu_shell::{Call, Errno, Files};
 
@@ -30,20 +32,26 @@ pub(crate) fn create_directory(files: &mut Files<'_>, path: &str) -> Attempt {
 pub(crate) fn hand_over(
     call: &mut Call<'_>,
     host: &mut impl Host,
-    name: &str,
+    user_name: &str,
     directories: &[&str],
 ) -> Attempt {
     if call.environment.user.uid != 0 {
         return Ok(());
     }
     let mut files = host.files(call.environment);
-    let (user, _) = files
-        .account(name)
-        .ok_or_else(|| Exit::unsupported(format!("su {name}")))?;
-    for entry in Vec::from_iter(directories.iter().flat_map(|it| files.walk(it))) {
-        if entry.inode.is_ok_and(|it| it.uid != user.uid) {
+    let Some((user, _)) = files.account(user_name) else {
+        return Err(Exit::unsupported(format!("su {user_name}")));
+    };
+
+    let entries: Vec<_> = directories
+        .iter()
+        .flat_map(|directory| files.walk(directory))
+        .collect();
+    for entry in entries {
+        // The scripts skip what the user owns already, so that may be on a read-only mount.
+        if entry.inode.is_ok_and(|inode| inode.uid != user.uid) {
             let path = entry.path;
-            let changed = files.set_attributes(&path, |it| it.uid = user.uid);
+            let changed = files.set_attributes(&path, |inode| inode.uid = user.uid);
             changed.map_err(|errno| {
                 Exit::failed(format!("chown: changing ownership of '{path}': {errno}"))
             })?;
@@ -53,39 +61,42 @@ pub(crate) fn hand_over(
     Ok(())
 }
 
-/// Returns a variable, or the contents of the file that `NAME_FILE` names, and exports it.
+/// Returns a variable, or else the contents of the file that `NAME_FILE` names, which it exports as
+/// the variable. An empty text counts as none. Fails if both are set.
 pub(crate) fn setting(
     call: &mut Call<'_>,
     files: &Files<'_>,
     name: &str,
 ) -> Attempt<Option<String>> {
-    let value = match (
-        variable(call, name),
-        variable(call, &format!("{name}_FILE")),
-    ) {
-        (value, None) => return Ok(value),
-        (None, Some(path)) => read_text(files, &path)
-            .map_err(|errno| Exit::failed(format!("{}: {path}: {errno}", call.name)))?,
-        _ => {
-            return Err(Exit::failed(format!(
-                "error: both {name} and {name}_FILE are set (but are exclusive)"
-            )));
-        }
+    let given = variable(call, name);
+    let Some(path) = variable(call, &format!("{name}_FILE")) else {
+        return Ok(given);
     };
-    call.environment.export(name, value.trim_end_matches('\n'));
+    if given.is_some() {
+        return Err(Exit::failed(format!(
+            "error: both {name} and {name}_FILE are set (but are exclusive)"
+        )));
+    }
+
+    let text = read_text(files, &path)
+        .map_err(|errno| Exit::failed(format!("{}: {path}: {errno}", call.name)))?;
+    call.environment.export(name, text.trim_end_matches('\n'));
     Ok(variable(call, name))
 }
 
-/// Refuses the variables whose effect is not simulated.
+/// Aborts if one of the variables, whose effect is not simulated, is set. Spaces separate the names.
 pub(crate) fn refuse_variables(call: &Call<'_>, names: &str) -> Attempt {
     let mut names = names.split_whitespace();
-    names
-        .find(|it| variable(call, it).is_some())
-        .map_or(Ok(()), |it| Err(Exit::unsupported(it)))
+    match names.find(|name| variable(call, name).is_some()) {
+        Some(name) => Err(Exit::unsupported(name)),
+        None => Ok(()),
+    }
 }
 
-/// Fills a new data directory. `others` are the names and texts of further files, or of directories
-/// if they end with a slash. `failure` describes a path that cannot be written.
+/// Fills a new data directory, completely or not at all.
+///
+/// `others` are the names and texts of further files, or of directories if they end with a slash.
+/// `failure` describes a path that cannot be written.
 pub(crate) fn populate(
     server: &Server,
     files: &mut Files<'_>,
@@ -93,43 +104,43 @@ pub(crate) fn populate(
     others: &[(&str, &str)],
     failure: impl Fn(&str, Errno) -> Exit,
 ) -> Attempt {
-    let directory = &server.directory;
-    let mut names = catalog
-        .databases
-        .keys()
-        .chain(catalog.accounts.iter().map(|it| &it.user));
-    if let Some(name) = names.find(|it| !is_simple_name(it)) {
+    let users = catalog.accounts.iter().map(|account| &account.user);
+    let mut names = catalog.databases.keys().chain(users);
+    if let Some(name) = names.find(|name| !is_simple_name(name)) {
         return Err(Gap::Name(name).into());
     }
-    let text = catalog.encode();
-    let databases = catalog
-        .databases
-        .keys()
-        .map(|it| (directory.database(it) + "/", ""));
-    let others = others
-        .iter()
-        .map(|(name, text)| (directory.file(name), *text));
-    let mut entries = others
-        .chain(databases)
-        .chain([(directory.catalog_file(), &*text)]);
+
+    let directory = &server.directory;
+    let catalog_text = catalog.encode();
+    let mut entries = Vec::new();
+    for (name, text) in others {
+        entries.push((directory.file(name), *text));
+    }
+    for name in catalog.databases.keys() {
+        entries.push((directory.database(name) + "/", ""));
+    }
+    entries.push((directory.catalog_file(), &catalog_text));
+
     files.atomically(|files| {
-        entries.try_for_each(|(path, text)| {
-            match path.strip_suffix('/') {
-                Some(path) => files.create_directories(path),
+        for (path, text) in entries {
+            let written = match path.strip_suffix('/') {
+                Some(directory) => files.create_directories(directory),
                 None => files.write(&path, &text.into()),
-            }
-            .map_err(|errno| failure(&path, errno))
-        })
+            };
+            written.map_err(|errno| failure(&path, errno))?;
+        }
+        Ok(())
     })
 }
 
-/// Reads the catalog of a server that is starting.
+/// Reads the catalog of a server that is starting. Aborts if the catalog is damaged, or if the init
+/// scripts were left unfinished.
 pub(crate) fn load_catalog(server: &Server, files: &Files<'_>) -> Attempt<Catalog> {
-    if files.stat(&server.directory.file(UNFINISHED)).is_ok() {
+    let directory = &server.directory;
+    if files.stat(&directory.file(UNFINISHED)).is_ok() {
         return Err(Gap::UnfinishedInitialization.into());
     }
-    server
-        .directory
+    directory
         .catalog(files)
-        .map_err(|_| Gap::DamagedFile(&server.directory.catalog_file()).into())
+        .map_err(|_| Gap::DamagedFile(&directory.catalog_file()).into())
 }

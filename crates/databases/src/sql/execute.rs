@@ -82,7 +82,8 @@ impl<'a, 'f> Transaction<'a, 'f> {
         let mut writes = Vec::from_iter(tables.chain([catalog]));
         // The space of a dropped table is free only afterwards.
         writes.sort_by_key(|it| it.1.is_none());
-        rows::replace(self.files, &writes).map_err(|(path, errno)| self.write_error(path, errno))
+        rows::replace(self.files, &writes)
+            .map_err(|error| self.write_error(error.path, error.errno))
     }
 
     fn write_error(&self, path: &str, errno: Errno) -> Error {

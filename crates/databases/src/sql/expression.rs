@@ -167,7 +167,7 @@ impl Transaction<'_, '_> {
             }
             _ => (class, now),
         };
-        Value::new(class, format_time(crate::civil(now), class))
+        Value::new(class, format_time(crate::utc(now), class))
     }
 
     pub(super) fn evaluate(&mut self, expression: &Expr, scope: Scope<'_>) -> Result<Value> {

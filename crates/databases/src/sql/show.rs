@@ -3,7 +3,7 @@
 use super::ResultSet;
 use super::storage::{Account, Catalog, ColumnDefault, DataDirectory, LOST_AND_FOUND, Table};
 use crate::Release;
-use crate::release::{INFORMATION, PERFORMANCE};
+use crate::release::{INFORMATION_SCHEMA, PERFORMANCE_SCHEMA};
 use std::collections::BTreeSet;
 use tsunagu_shell::Files;
 
@@ -19,14 +19,15 @@ pub(super) fn databases(
     let lists_lost_and_found =
         files.is_directory(&directory.file(LOST_AND_FOUND)) && !directory.ignores(LOST_AND_FOUND);
     names.extend(lists_lost_and_found.then_some("#mysql50#lost+found"));
-    let is_public =
-        |name| name == INFORMATION || (name == PERFORMANCE && !release.is_like_mysql_5());
+    let is_public = |name| {
+        name == INFORMATION_SCHEMA || (name == PERFORMANCE_SCHEMA && !release.is_like_mysql_5())
+    };
     let mut names = Vec::from_iter(
         names
             .into_iter()
             .filter(|it| is_public(*it) || account.may_use(it)),
     );
-    names.sort_by_key(|it| *it != INFORMATION && release.is_mysql_before((8, 0)));
+    names.sort_by_key(|it| *it != INFORMATION_SCHEMA && release.is_mysql_before((8, 0)));
     ResultSet::of(["Database"], names.iter().map(|it| [it]))
 }
 

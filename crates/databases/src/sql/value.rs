@@ -224,9 +224,13 @@ impl Type {
             }
             _ => None,
         };
-        converted
-            .map(Some)
-            .ok_or_else(|| Gap::Conversion(text, name).into())
+        converted.map(Some).ok_or_else(|| {
+            Gap::Conversion {
+                text,
+                type_name: name,
+            }
+            .into()
+        })
     }
 
     /// Pads a number to the scale. One that would have to be rounded is not simulated.
