@@ -178,7 +178,7 @@ impl Session {
         })?;
         match result {
             Ok(value) => Ok(Ok(value)),
-            Err(error) => Ok(Err(error.rejection(subject)?)),
+            Err(error) => Ok(Err(error.into_rejection(subject)?)),
         }
     }
 }

@@ -22,6 +22,7 @@ mod rows;
 mod server;
 mod sql;
 mod startup;
+mod text;
 
 pub use release::{Product, Release};
 pub use rows::{has_rows, last_rows};

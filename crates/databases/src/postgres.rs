@@ -13,7 +13,7 @@ use crate::exit::{Attempt, Exit};
 use crate::gap::Gap;
 use crate::release::TEMPLATES;
 use crate::server::Phase;
-use crate::sql::storage::{Account, Catalog};
+use crate::sql::catalog::{Account, Catalog};
 use crate::startup::{
     Initialized, create_directory, hand_over, load_catalog, populate, refuse_variables, setting,
 };

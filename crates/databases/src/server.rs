@@ -3,7 +3,7 @@
 
 use crate::exit::Exit;
 use crate::redis::memory::Memory;
-use crate::sql::storage::DataDirectory;
+use crate::sql::directory::DataDirectory;
 use crate::{Product, Release};
 use std::fmt::Display;
 use tsunagu_shell::{Call, Environment, User};

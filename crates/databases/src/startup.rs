@@ -4,8 +4,8 @@
 
 use crate::exit::{Attempt, Exit};
 use crate::gap::Gap;
+use crate::sql::catalog::Catalog;
 use crate::sql::is_simple_name;
-use crate::sql::storage::Catalog;
 use crate::{Host, Server, read_text, variable};
 use tsunagu_shell::{Call, Errno, Files};
 

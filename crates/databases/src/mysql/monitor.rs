@@ -5,7 +5,8 @@ use crate::client::{Client, QUIT, Session, Target, port, read_password};
 use crate::exit::{Attempt, Exit};
 use crate::rows::cells;
 use crate::sql::script::Buffer;
-use crate::sql::{Error, Outcome, Rejection, ResultSet, align, count_rows, width};
+use crate::sql::{Error, Outcome, Rejection, ResultSet, count_rows};
+use crate::text::{align_left, align_right, width};
 use crate::{ConnectError, Host, Product, variable};
 use std::rc::Rc;
 use tsunagu_shell::{Call, Line, Options, Prompt, Result, STDERR, md5};
@@ -318,7 +319,7 @@ impl Monitor {
     }
 
     fn show(&self, call: &mut Call<'_>, result: &ResultSet, is_vertical: bool) -> Result {
-        let names = Vec::from_iter(result.fields.iter().map(|it| &*it.name));
+        let names = result.names();
         let header = (!self.options.has('N')).then_some(&names);
         match () {
             () if result.rows.is_empty() => {}
@@ -330,7 +331,7 @@ impl Monitor {
                 for (number, row) in (1..).zip(&result.rows) {
                     call.print(format!("{stars} {number}. row {stars}"));
                     for (name, cell) in names.iter().zip(cells(row, "NULL")) {
-                        let label = header.map(|_| align(name, widest, true) + ": ");
+                        let label = header.map(|_| align_right(name, widest) + ": ");
                         call.print(label.unwrap_or_default() + cell);
                     }
                 }
@@ -371,10 +372,14 @@ fn draw(call: &mut Call<'_>, result: &ResultSet, header: Option<&Vec<&str>>) -> 
             .map(|it| format!("+{}", "-".repeat(it.0 + 2))),
     ) + "+";
     let line = |texts: &[&str], is_header: bool| {
-        let parts = texts
-            .iter()
-            .zip(&columns)
-            .map(|(text, it)| format!("| {} ", align(text, it.0, it.1 && !is_header)));
+        let parts = texts.iter().zip(&columns).map(|(text, it)| {
+            let align = if it.1 && !is_header {
+                align_right
+            } else {
+                align_left
+            };
+            format!("| {} ", align(text, it.0))
+        });
         String::from_iter(parts) + "|"
     };
     if let Some(names) = header {

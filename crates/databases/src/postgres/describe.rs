@@ -2,8 +2,8 @@
 
 use super::print::Listing;
 use crate::release::TEMPLATES;
+use crate::sql::catalog::{Column, ColumnDefault, Key, Table};
 use crate::sql::execute::Transaction;
-use crate::sql::storage::{Column, ColumnDefault, Key, Table};
 use crate::sql::value::Class;
 use crate::sql::{Error, Result, ResultSet};
 

@@ -1,6 +1,7 @@
 //! Prints results and errors as psql does. Source: PostgreSQL 16 `fe_utils/print.c` and libpq.
 
-use crate::sql::{Rejection, ResultSet, align, count_rows, width};
+use crate::sql::{Rejection, ResultSet, count_rows};
+use crate::text::{align_left, align_right, width};
 use tsunagu_shell::Result;
 
 /// A result with what surrounds it.
@@ -40,7 +41,7 @@ impl Listing {
             let rule = Vec::from_iter(widths.iter().map(|it| "-".repeat(it + 2))).join("+");
             let names = names
                 .zip(&widths)
-                .map(|(name, cells)| align(&indent(name, cells + 2), cells + 2, false));
+                .map(|(name, cells)| align_left(&indent(name, cells + 2), cells + 2));
             header.extend(title.map(|it| indent(&it, rule.len())));
             header.extend([Vec::from_iter(names).join("|"), rule]);
             body.extend(rows.flat_map(|it| aligned(&result, &widths, &it)));
@@ -61,7 +62,8 @@ fn aligned(result: &ResultSet, widths: &[usize], row: &[&str]) -> Vec<String> {
     let line = |number: usize| {
         let parts = cells.iter().enumerate().map(|(index, lines)| {
             let (text, is_numeric) = (lines.get(number).copied(), result.fields[index].is_numeric);
-            let padded = align(text.unwrap_or_default(), widths[index], is_numeric);
+            let align = if is_numeric { align_right } else { align_left };
+            let padded = align(text.unwrap_or_default(), widths[index]);
             match text {
                 _ if number + 1 < lines.len() => format!(" {padded}+"),
                 _ if index + 1 < cells.len() => format!(" {padded} "),

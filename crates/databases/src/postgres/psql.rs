@@ -339,7 +339,7 @@ impl Psql {
         let words = Vec::from_iter(text.trim_end().trim_end_matches(';').split_whitespace());
         match words[..] {
             ["q" | "quit"] => Err(QUIT),
-            ["c" | "connect", database] if crate::sql::syntax::is_simple_name(database) => {
+            ["c" | "connect", database] if crate::sql::is_simple_name(database) => {
                 self.reconnect(call, host, database)
             }
             _ => match self

@@ -1,13 +1,14 @@
 //! Runs statements on a data directory. A server caches nothing, so its files are all its state.
 
-use super::storage::{Account, Catalog, Column, DataDirectory, Table, load};
+use super::catalog::{Account, Catalog, Column, Table};
+use super::directory::{DataDirectory, load};
 use super::syntax::{Statement, TableName, parse};
 use super::{Error, Field, Outcome, Result, ResultSet, show};
 use crate::gap::Gap;
 use crate::rows::Row;
 use crate::{Release, rows};
 use std::collections::BTreeMap;
-use tsunagu_shell::{Abort, Errno, Files, md5};
+use tsunagu_shell::{Errno, Files, md5};
 
 /// What a server knows of a connection.
 #[derive(Clone)]
@@ -99,15 +100,13 @@ impl<'a, 'f> Transaction<'a, 'f> {
                 "1114 (HY000)",
                 format!("The table '{table}' is full"),
             ),
-            Errno::FileTooLarge | Errno::Interrupted => Error::Abort(Abort::TooLarge),
+            Errno::FileTooLarge | Errno::Interrupted => Error::TooLarge,
             _ => Error::unsupported(format!("{path}: {errno}")),
         }
     }
 
     pub(super) fn spend(&self, steps: u64) -> Result {
-        self.files
-            .spend(steps)
-            .map_err(|_| Error::Abort(Abort::TooLarge))
+        self.files.spend(steps).map_err(|_| Error::TooLarge)
     }
 
     /// Runs a statement. `is_in_block` if the transaction has others.

@@ -3,9 +3,9 @@
 //! Every operand is evaluated, so a run on a row of `NULL`s finds the type of an expression, and
 //! what is wrong with it, even if its table is empty.
 
+use super::catalog::Column;
 use super::execute::Transaction;
-use super::storage::Column;
-use super::syntax::{fold, is_reserved};
+use super::name::{fold, is_reserved};
 use super::value::{Class, Value, boolean, format_time, literal};
 use super::{Error, Result};
 use crate::Release;
@@ -15,7 +15,7 @@ use sqlparser::ast::{
     FunctionArguments, Ident, UnaryOperator,
 };
 use std::cmp::Ordering;
-use tsunagu_shell::{Abort, glob_matcher, limits, md5};
+use tsunagu_shell::{glob_matcher, limits, md5};
 
 /// How many operators can be applied to each other's results.
 const MAX_DEPTH: usize = 40;
@@ -45,7 +45,7 @@ impl<'a> Scope<'a> {
         let depth = self.depth + 1;
         (depth <= MAX_DEPTH)
             .then_some(Scope { depth, ..self })
-            .ok_or(Error::Abort(Abort::TooLarge))
+            .ok_or(Error::TooLarge)
     }
 }
 

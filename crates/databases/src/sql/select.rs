@@ -1,8 +1,8 @@
 //! `SELECT`.
 
+use super::catalog::Column;
 use super::execute::Transaction;
 use super::expression::{Scope, call_of};
-use super::storage::Column;
 use super::syntax::{MAX_COLUMNS, Relation, Select, TableName};
 use super::value::{Class, Type, Value};
 use super::{Error, Result};
@@ -145,7 +145,7 @@ impl Transaction<'_, '_> {
                 .find(|it| self.is_same_name(&it.1, &name.value))
             {
                 Some((Expr::Identifier(it), _)) => {
-                    &Ident::new(super::syntax::fold(it, self.release)?)
+                    &Ident::new(super::name::fold(it, self.release)?)
                 }
                 Some(_) => return Err(Error::unsupported("ORDER BY")),
                 None => name,

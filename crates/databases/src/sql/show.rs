@@ -1,7 +1,8 @@
 //! MySQL's `SHOW DATABASES` and `DESCRIBE`.
 
 use super::ResultSet;
-use super::storage::{Account, Catalog, ColumnDefault, DataDirectory, LOST_AND_FOUND, Table};
+use super::catalog::{Account, Catalog, ColumnDefault, Table};
+use super::directory::{DataDirectory, LOST_AND_FOUND};
 use crate::Release;
 use crate::release::{INFORMATION_SCHEMA, PERFORMANCE_SCHEMA};
 use std::collections::BTreeSet;

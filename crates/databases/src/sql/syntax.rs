@@ -3,7 +3,8 @@
 //! They are read clause by clause with `sqlparser`, instead of from its tree of a whole statement.
 //! A clause that is not asked for is then left over, and can never be ignored by mistake.
 
-use super::storage::{Column, ColumnDefault, Key};
+use super::catalog::{Column, ColumnDefault, Key};
+use super::name::{fold, is_simple_name};
 use super::value::{self, Class, Type};
 use super::{Error, Result};
 use crate::gap::Gap;
@@ -12,15 +13,12 @@ use sqlparser::ast::{Expr, Ident};
 use sqlparser::dialect::{Dialect, MySqlDialect, PostgreSqlDialect};
 use sqlparser::parser::Parser;
 use sqlparser::tokenizer::{Location, Token, TokenWithSpan, Tokenizer};
-use tsunagu_shell::Abort;
 
 /// These two bound the depth of a syntax tree, and so the stack.
 const MAX_NESTING: usize = 10;
 const MAX_WORDS: usize = 1_000;
 /// The number of columns of a table or a query.
 pub(super) const MAX_COLUMNS: usize = 100;
-/// The length up to which no server shortens or refuses a name, in bytes.
-const MAX_NAME: usize = 63;
 
 /// The first words of all statements of the real servers and their clients.
 const VERBS: &str = "abort alter analyse analyze backup begin binlog cache call case change \
@@ -94,7 +92,7 @@ pub(super) fn parse(text: &str, release: &Release) -> Result<Vec<Statement>> {
         .map_err(|it| Error::from(Gap::Syntax(&it.message)))?;
     let mut statements = tokens.split(|it| it.token == Token::SemiColon);
     if statements.any(|it| it.iter().filter(|it| !is_data(&it.token)).count() > MAX_WORDS) {
-        return Err(Error::Abort(Abort::TooLarge));
+        return Err(Error::TooLarge);
     }
     // `sqlparser` takes it for `=`.
     if tokens.iter().any(|it| it.token == Token::DoubleEq) {
@@ -130,36 +128,6 @@ fn is_data(token: &Token) -> bool {
         token,
         Whitespace(_) | Comma | LParen | RParen | Number(..) | SingleQuotedString(_)
     )
-}
-
-/// Returns whether a word in lower case needs quotes to be a name.
-pub(super) fn is_reserved(word: &str, release: &Release) -> bool {
-    let reserved = match release.is_postgres() {
-        true => include_str!("../postgres/reserved.txt"),
-        false => include_str!("../mysql/reserved.txt"),
-    };
-    has_word(reserved, word)
-}
-
-/// Returns the name that an identifier stands for.
-pub(super) fn fold(ident: &Ident, release: &Release) -> Result<String> {
-    let lower = ident.value.to_ascii_lowercase();
-    let quote = if release.is_postgres() { '"' } else { '`' };
-    match ident.quote_style {
-        None if is_reserved(&lower, release) => Err(Gap::ReservedWord(&ident.value).into()),
-        Some(other) if other != quote => Err(Gap::Name(&ident.value).into()),
-        _ if !is_simple_name(&ident.value) => Err(Gap::Name(&ident.value).into()),
-        None if release.is_postgres() => Ok(lower),
-        _ => Ok(ident.value.clone()),
-    }
-}
-
-/// Returns whether a name can be that of a file.
-pub(crate) fn is_simple_name(name: &str) -> bool {
-    (1..=MAX_NAME).contains(&name.len())
-        && name
-            .chars()
-            .all(|it| it.is_alphanumeric() || "_- ".contains(it))
 }
 
 /// Returns whether a table is surely within MySQL's limits on a page, a row and a key, even with
@@ -431,7 +399,7 @@ impl Reader<'_> {
         let items = self.list(|it| {
             count += 1;
             if count > MAX_COLUMNS {
-                Err(Error::Abort(Abort::TooLarge))
+                Err(Error::TooLarge)
             } else {
                 it.item()
             }

@@ -1,8 +1,8 @@
 //! `INSERT`, `UPDATE` and `DELETE`.
 
+use super::catalog::{Column, ColumnDefault, Key, Table};
 use super::execute::{OpenTable, Transaction};
 use super::expression::Scope;
-use super::storage::{Column, ColumnDefault, Key, key_columns};
 use super::syntax::{Source, TableName};
 use super::value::{Class, SortKey, Value};
 use super::{Error, Outcome, Result};
@@ -162,7 +162,7 @@ impl Transaction<'_, '_> {
                     let value = self.evaluate(expression, Scope::new(&columns, seen))?;
                     row[index] = self.convert(&columns[index], &value, matched)?;
                 }
-                for key in self.keys(&columns, &old)? {
+                for key in self.keys(&open.table, &old)? {
                     keys.remove(&key);
                 }
                 self.admit(&open, &row, &mut keys)?;
@@ -279,9 +279,10 @@ impl Transaction<'_, '_> {
         Ok(cell)
     }
 
-    fn keys(&self, columns: &[Column], row: &Row) -> Result<Vec<(usize, SortKey)>> {
+    fn keys(&self, table: &Table, row: &Row) -> Result<Vec<(usize, SortKey)>> {
         let mut keys = Vec::new();
-        for index in key_columns(columns, self.release) {
+        let columns = &table.columns;
+        for index in table.key_columns(self.release) {
             keys.extend(
                 columns[index]
                     .value(&row[index])
@@ -295,7 +296,7 @@ impl Transaction<'_, '_> {
     fn all_keys(&self, open: &OpenTable) -> Result<Keys> {
         let mut keys = Keys::new();
         for row in &open.rows {
-            keys.extend(self.keys(&open.table.columns, row)?);
+            keys.extend(self.keys(&open.table, row)?);
         }
         Ok(keys)
     }
@@ -304,7 +305,7 @@ impl Transaction<'_, '_> {
     fn admit(&self, open: &OpenTable, row: &Row, keys: &mut Keys) -> Result {
         check_required(open, row, None)?;
         let (columns, table) = (&open.table.columns, &open.name);
-        for (index, key) in self.keys(columns, row)? {
+        for (index, key) in self.keys(&open.table, row)? {
             if !keys.insert((index, key)) {
                 return Err(self.duplicate(
                     table,
@@ -318,7 +319,7 @@ impl Transaction<'_, '_> {
 
     /// Lets MySQL go on counting after the ID in a row.
     fn count_on_from(&mut self, open: &mut OpenTable, row: &Row) {
-        let index = open.table.columns.iter().position(Column::has_sequence);
+        let index = open.table.sequence_column();
         if let Some(id) = index.and_then(|it| row[it].as_ref()?.parse().ok())
             && !self.release.is_postgres()
         {
