@@ -7,17 +7,20 @@
 //! a table's columns, and the creation of users.
 
 pub(crate) mod catalog;
+mod convert;
 pub(crate) mod directory;
 mod error;
 pub(crate) mod execute;
 mod expression;
+mod fault;
 mod name;
 mod outcome;
 pub(crate) mod script;
 mod select;
 mod show;
 mod syntax;
-pub(crate) mod value;
+pub(crate) mod types;
+mod value;
 mod write;
 
 pub(crate) use error::{Error, Rejection, Result};

@@ -4,7 +4,8 @@
 //!
 //! Not modeled: privileges other than one database for an account, and keys of several columns.
 
-use super::value::{Class, Type, Value};
+use super::types::{Class, Type};
+use super::value::Value;
 use crate::Release;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

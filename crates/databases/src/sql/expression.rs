@@ -6,7 +6,8 @@
 use super::catalog::Column;
 use super::execute::Transaction;
 use super::name::{fold, is_reserved};
-use super::value::{Class, Value, boolean, format_time, literal};
+use super::types::Class;
+use super::value::{Comparison, Value, format_time};
 use super::{Error, Result};
 use crate::Release;
 use crate::gap::Gap;
@@ -151,7 +152,7 @@ impl Transaction<'_, '_> {
     fn truth(&mut self, expression: &Expr, scope: Scope<'_>) -> Result<Option<bool>> {
         let (value, no) = (
             self.evaluate(expression, scope)?,
-            boolean(Some(false), self.release),
+            Value::boolean(Some(false), self.release),
         );
         if value.class != no.class {
             return Err(Gap::MixedTypes.into());
@@ -183,7 +184,7 @@ impl Transaction<'_, '_> {
     fn operand(&mut self, expression: &Expr, scope: Scope<'_>) -> Result<Value> {
         let scope = scope.deeper()?;
         let value = match expression {
-            Expr::Value(it) => literal(&it.value, self.release)?,
+            Expr::Value(it) => Value::literal(&it.value, self.release)?,
             Expr::Nested(inner) => self.evaluate(inner, scope)?,
             Expr::Identifier(ident) if ident.value.starts_with("@@") => {
                 self.function(&ident.value.to_lowercase(), &[])?
@@ -202,7 +203,7 @@ impl Transaction<'_, '_> {
             } if let Expr::Value(it) = &**expr
                 && let ast::Value::Number(digits, is_long) = &it.value =>
             {
-                literal(
+                Value::literal(
                     &ast::Value::Number(format!("-{digits}"), *is_long),
                     self.release,
                 )?
@@ -242,9 +243,12 @@ impl Transaction<'_, '_> {
                 expr,
             } => self.truth(expr, scope)?.map(|it| !it),
             Expr::BinaryOp { left, op, right } if let Some(test) = comparison(op) => {
-                let needs_order = test(Ordering::Less) != test(Ordering::Greater);
+                let comparison = match op {
+                    BinaryOperator::Eq | BinaryOperator::NotEq => Comparison::Equality,
+                    _ => Comparison::Order,
+                };
                 let (left, right) = (self.operand(left, scope)?, self.operand(right, scope)?);
-                left.compare(&right, needs_order, self.release)?.map(test)
+                left.compare(&right, comparison, self.release)?.map(test)
             }
             Expr::BinaryOp {
                 left,
@@ -263,7 +267,7 @@ impl Transaction<'_, '_> {
                 let (value, release) = (self.operand(expr, scope)?, self.release);
                 let equalities = list.iter().map(|it| {
                     Ok(value
-                        .compare(&self.evaluate(it, scope)?, false, release)?
+                        .compare(&self.evaluate(it, scope)?, Comparison::Equality, release)?
                         .map(Ordering::is_eq))
                 });
                 combine(&equalities.collect::<Result<Vec<_>>>()?, true).map(|it| it != *negated)
@@ -280,7 +284,7 @@ impl Transaction<'_, '_> {
             }
             _ => return Ok(None),
         };
-        Ok(Some(boolean(truth, self.release)))
+        Ok(Some(Value::boolean(truth, self.release)))
     }
 
     fn like(&self, value: Value, pattern: Value) -> Result<Option<bool>> {
@@ -340,10 +344,7 @@ impl Transaction<'_, '_> {
     fn function(&mut self, name: &str, arguments: &[Value]) -> Result<Value> {
         const POSTGRES: bool = true;
         const MYSQL: bool = false;
-        let text = |text| Value {
-            class: Class::Text,
-            text,
-        };
+        let text = Value::nullable_text;
         Ok(match (name, arguments, self.release.is_postgres()) {
             ("now" | "current_timestamp", [], _) => self.now(Class::TimestampTz),
             ("current_date", [], _) | ("curdate", [], MYSQL) => self.now(Class::Date),

@@ -5,7 +5,8 @@
 
 use super::catalog::{Column, ColumnDefault, Key};
 use super::name::{fold, is_simple_name};
-use super::value::{self, Class, Type};
+use super::types::{Class, Type};
+use super::value::Value;
 use super::{Error, Result};
 use crate::gap::Gap;
 use crate::{Release, has_word};
@@ -569,7 +570,7 @@ impl Reader<'_> {
             }
         }
         let literal = self.parser.parse_value()?.value;
-        let value = value::literal(&literal, self.release)?;
+        let value = Value::literal(&literal, self.release)?;
         let text = column.ty.convert(&value, "", self.release).ok().flatten();
         text.map(ColumnDefault::Constant)
             .ok_or_else(|| Error::unsupported(format!("DEFAULT {literal}")))
