@@ -18,6 +18,7 @@ mod outcome;
 pub(crate) mod script;
 mod select;
 mod show;
+mod statement;
 mod syntax;
 pub(crate) mod types;
 mod value;

@@ -2,7 +2,8 @@
 
 use super::catalog::{Account, Catalog, Column, Table};
 use super::directory::{DataDirectory, load};
-use super::syntax::{Statement, TableName, parse};
+use super::statement::{IfRedundant, Statement, TableName};
+use super::syntax::parse;
 use super::{Error, Field, Outcome, Result, ResultSet, show};
 use crate::gap::Gap;
 use crate::rows::Row;
@@ -125,19 +126,23 @@ impl<'a, 'f> Transaction<'a, 'f> {
         match statement {
             Statement::CreateDatabase(..) if is_in_block => outside_block("CREATE DATABASE"),
             Statement::DropDatabase(..) if is_in_block => outside_block("DROP DATABASE"),
-            Statement::CreateDatabase(is_optional, name) => self.create_database(name, is_optional),
-            Statement::DropDatabase(is_optional, name) => self.drop_database(&name, is_optional),
-            Statement::CreateTable(is_optional, name, columns) => {
-                self.create_table(&name, columns, is_optional)
+            Statement::CreateDatabase(name, if_redundant) => {
+                self.create_database(name, if_redundant)
             }
-            Statement::DropTable(is_optional, name) => self.drop_table(&name, is_optional),
-            Statement::Insert(table, columns, source) => {
-                strictly(self.insert(&table, &columns, &source))
+            Statement::DropDatabase(name, if_redundant) => self.drop_database(&name, if_redundant),
+            Statement::CreateTable {
+                table: name,
+                columns,
+                if_redundant,
+            } => self.create_table(&name, columns, if_redundant),
+            Statement::DropTable(name, if_redundant) => self.drop_table(&name, if_redundant),
+            Statement::Insert(insert) => {
+                strictly(self.insert(&insert.table, &insert.columns, &insert.source))
             }
-            Statement::Update(table, assignments, filter) => {
-                strictly(self.update(&table, &assignments, filter.as_deref()))
+            Statement::Update(update) => {
+                strictly(self.update(&update.table, &update.assignments, update.filter.as_deref()))
             }
-            Statement::Delete(table, filter) => self.delete(&table, filter.as_deref()),
+            Statement::Delete(delete) => self.delete(&delete.table, delete.filter.as_deref()),
             Statement::Select(select) => {
                 let (columns, rows) = self.select(&select)?;
                 let field = |it: Column| Field {
@@ -318,13 +323,13 @@ impl<'a, 'f> Transaction<'a, 'f> {
             .insert(self.directory.table_file(&database, &name), Some(rows));
     }
 
-    fn create_database(&mut self, name: String, is_optional: bool) -> Result<Outcome> {
+    fn create_database(&mut self, name: String, if_redundant: IfRedundant) -> Result<Outcome> {
         const TAG: &str = "CREATE DATABASE";
         if self.exists(&name)? {
             let mysql = format!("Can't create database '{name}'; database exists");
             return skip(
                 TAG,
-                is_optional,
+                if_redundant,
                 Error::new(
                     format!("database \"{name}\" already exists"),
                     "1007 (HY000)",
@@ -340,13 +345,13 @@ impl<'a, 'f> Transaction<'a, 'f> {
         Ok(Outcome::done(TAG, 1))
     }
 
-    fn drop_database(&mut self, name: &str, is_optional: bool) -> Result<Outcome> {
+    fn drop_database(&mut self, name: &str, if_redundant: IfRedundant) -> Result<Outcome> {
         const TAG: &str = "DROP DATABASE";
         if !self.exists(name)? {
             let mysql = format!("Can't drop database '{name}'; database doesn't exist");
             return skip(
                 TAG,
-                is_optional,
+                if_redundant,
                 Error::new(
                     format!("database \"{name}\" does not exist"),
                     "1008 (HY000)",
@@ -372,7 +377,7 @@ impl<'a, 'f> Transaction<'a, 'f> {
         &mut self,
         name: &TableName,
         columns: Vec<Column>,
-        is_optional: bool,
+        if_redundant: IfRedundant,
     ) -> Result<Outcome> {
         const TAG: &str = "CREATE TABLE";
         let (database, name) = self.locate(name)?;
@@ -380,7 +385,7 @@ impl<'a, 'f> Transaction<'a, 'f> {
             let mysql = format!("Table '{name}' already exists");
             return skip(
                 TAG,
-                is_optional,
+                if_redundant,
                 Error::new(
                     format!("relation \"{name}\" already exists"),
                     "1050 (42S01)",
@@ -403,14 +408,14 @@ impl<'a, 'f> Transaction<'a, 'f> {
         Ok(Outcome::done(TAG, 0))
     }
 
-    fn drop_table(&mut self, name: &TableName, is_optional: bool) -> Result<Outcome> {
+    fn drop_table(&mut self, name: &TableName, if_redundant: IfRedundant) -> Result<Outcome> {
         const TAG: &str = "DROP TABLE";
         let (database, name) = self.locate(name)?;
         if !self.exists(&database)? || self.tables(&database)?.remove(&name).is_none() {
             let mysql = format!("Unknown table '{database}.{name}'");
             return skip(
                 TAG,
-                is_optional,
+                if_redundant,
                 Error::new(
                     format!("table \"{name}\" does not exist"),
                     "1051 (42S02)",
@@ -441,9 +446,9 @@ impl<'a, 'f> Transaction<'a, 'f> {
 }
 
 /// Fails, unless the statement has `IF EXISTS` or `IF NOT EXISTS`.
-fn skip(tag: &'static str, is_optional: bool, error: Error) -> Result<Outcome> {
+fn skip(tag: &'static str, if_redundant: IfRedundant, error: Error) -> Result<Outcome> {
     match error {
-        Error::Rejected(it) if is_optional => Ok(Outcome::Skipped {
+        Error::Rejected(it) if if_redundant == IfRedundant::Skip => Ok(Outcome::Skipped {
             tag,
             notice: it.postgres,
         }),

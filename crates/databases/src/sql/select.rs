@@ -3,7 +3,7 @@
 use super::catalog::Column;
 use super::execute::Transaction;
 use super::expression::{Scope, call_of};
-use super::syntax::{MAX_COLUMNS, Relation, Select, TableName};
+use super::statement::{FromItem, MAX_COLUMNS, OrderBy, Select, SelectItem, TableName};
 use super::types::{Class, Type};
 use super::value::Value;
 use super::{Error, Result};
@@ -17,7 +17,10 @@ impl Transaction<'_, '_> {
     pub(super) fn select(&mut self, select: &Select) -> Result<Rows> {
         let source = match &select.from {
             None => (Vec::new(), vec![Vec::new()]),
-            Some(Relation::Series(range, name)) => {
+            Some(FromItem::Series {
+                numbers: range,
+                column: name,
+            }) => {
                 let rows = range
                     .clone()
                     .map(|it| self.spend(1).map(|()| vec![Some(it.to_string())]));
@@ -27,13 +30,20 @@ impl Transaction<'_, '_> {
                 )
             }
             // It has only some of the real columns.
-            Some(Relation::Table(name)) if let Some(view) = self.system_view(name) => {
+            Some(FromItem::Table(name)) if let Some(view) = self.system_view(name) => {
                 return match self.query(select, view) {
-                    Ok(rows) if !select.items.contains(&None) => Ok(rows),
+                    Ok(rows)
+                        if !select
+                            .items
+                            .iter()
+                            .any(|item| matches!(item, SelectItem::Wildcard)) =>
+                    {
+                        Ok(rows)
+                    }
                     _ => Err(Error::Unsupported(None)),
                 };
             }
-            Some(Relation::Table(name)) => self.open(name).map(|it| (it.table.columns, it.rows))?,
+            Some(FromItem::Table(name)) => self.open(name).map(|it| (it.table.columns, it.rows))?,
         };
         self.query(select, source)
     }
@@ -90,11 +100,13 @@ impl Transaction<'_, '_> {
         let mut items = Vec::new();
         for item in &select.items {
             match item {
-                Some(item) => items.push(item.clone()),
-                None if columns.is_empty() || items.len() > MAX_COLUMNS => {
+                SelectItem::Output(output) => {
+                    items.push((output.expression.clone(), output.name.clone()))
+                }
+                SelectItem::Wildcard if columns.is_empty() || items.len() > MAX_COLUMNS => {
                     return Err(Error::unsupported("*"));
                 }
-                None => items.extend(columns.iter().map(|it| {
+                SelectItem::Wildcard => items.extend(columns.iter().map(|it| {
                     (
                         Expr::Identifier(Ident::with_quote(quote, &it.name)),
                         it.name.clone(),
@@ -139,7 +151,11 @@ impl Transaction<'_, '_> {
                 ..Column::new(name, Type::of(value.class))
             });
         }
-        if let Some((name, is_descending)) = &select.order {
+        if let Some(OrderBy {
+            column: name,
+            is_descending,
+        }) = &select.order
+        {
             // The name of a result comes before that of a column.
             let key = match items
                 .iter()

@@ -1,25 +1,30 @@
-//! The statements that are simulated.
+//! Reads the [statements](super::statement) that are simulated.
 //!
 //! They are read clause by clause with `sqlparser`, instead of from its tree of a whole statement.
 //! A clause that is not asked for is then left over, and can never be ignored by mistake.
+//!
+//! Not modeled: most syntax errors. What cannot be read here may still be valid, so it is
+//! unsupported and not rejected.
 
-use super::catalog::{Column, ColumnDefault, Key};
-use super::name::{fold, is_simple_name};
-use super::types::{Class, Type};
-use super::value::Value;
+mod columns;
+mod query;
+mod reader;
+
+use super::name::is_simple_name;
+use super::statement::{Assignment, Delete, IfRedundant, Insert, InsertSource, Statement, Update};
 use super::{Error, Result};
 use crate::gap::Gap;
 use crate::{Release, has_word};
-use sqlparser::ast::{Expr, Ident};
+use reader::Reader;
 use sqlparser::dialect::{Dialect, MySqlDialect, PostgreSqlDialect};
 use sqlparser::parser::Parser;
-use sqlparser::tokenizer::{Location, Token, TokenWithSpan, Tokenizer};
+use sqlparser::tokenizer::{Token, TokenWithSpan, Tokenizer};
 
-/// These two bound the depth of a syntax tree, and so the stack.
+/// How deeply the parser may recurse, which bounds the stack.
 const MAX_NESTING: usize = 10;
+/// The most keywords, names and operators in a statement. This bounds the depth of a tree that the
+/// parser builds in a loop, as for `1 + 1 + 1`.
 const MAX_WORDS: usize = 1_000;
-/// The number of columns of a table or a query.
-pub(super) const MAX_COLUMNS: usize = 100;
 
 /// The first words of all statements of the real servers and their clients.
 const VERBS: &str = "abort alter analyse analyze backup begin binlog cache call case change \
@@ -32,94 +37,54 @@ const VERBS: &str = "abort alter analyse analyze backup begin binlog cache call 
     system table tee truncate uninstall unlisten unlock update use vacuum values warnings while \
     with xa";
 
-pub(crate) enum Statement {
-    /// The Boolean of these four stands for `IF EXISTS` or `IF NOT EXISTS`.
-    CreateDatabase(bool, String),
-    DropDatabase(bool, String),
-    CreateTable(bool, TableName, Vec<Column>),
-    DropTable(bool, TableName),
-    Insert(TableName, Vec<Ident>, Source),
-    Update(TableName, Vec<(Ident, Expr)>, Option<Box<Expr>>),
-    Delete(TableName, Option<Box<Expr>>),
-    Select(Select),
-    SetPassword {
-        user: String,
-        host: String,
-        password: String,
-    },
-    FlushPrivileges,
-    ShowDatabases,
-    ShowTables(Option<String>),
-    ShowDataDirectory,
-    Describe(TableName),
-}
-
-pub(crate) struct TableName {
-    /// The schema in PostgreSQL, and the database in MySQL.
-    pub(super) qualifier: Option<Ident>,
-    pub(super) name: Ident,
-}
-
-pub(crate) enum Source {
-    Values(Vec<Vec<Expr>>),
-    Query(Box<Select>),
-}
-
-pub(crate) struct Select {
-    /// Each expression with the name of its column, or `None` for `*`.
-    pub(super) items: Vec<Option<(Expr, String)>>,
-    pub(super) from: Option<Relation>,
-    pub(super) filter: Option<Box<Expr>>,
-    /// A column, and whether the order is descending.
-    pub(super) order: Option<(Ident, bool)>,
-    pub(super) limit: Option<u64>,
-}
-
-pub(super) enum Relation {
-    Table(TableName),
-    /// `generate_series`, with the name of its column.
-    Series(std::ops::RangeInclusive<u64>, String),
-}
-
-/// Parses statements that are separated by semicolons.
+/// Parses statements that are separated by semicolons. It fails if any of them cannot be read.
 pub(super) fn parse(text: &str, release: &Release) -> Result<Vec<Statement>> {
     let dialect: &dyn Dialect = if release.is_postgres() {
         &PostgreSqlDialect {}
     } else {
         &MySqlDialect {}
     };
-    let tokens = Tokenizer::new(dialect, text)
-        .tokenize_with_location()
-        .map_err(|it| Error::from(Gap::Syntax(&it.message)))?;
-    let mut statements = tokens.split(|it| it.token == Token::SemiColon);
-    if statements.any(|it| it.iter().filter(|it| !is_data(&it.token)).count() > MAX_WORDS) {
-        return Err(Error::TooLarge);
-    }
-    // `sqlparser` takes it for `=`.
-    if tokens.iter().any(|it| it.token == Token::DoubleEq) {
-        return Err(Gap::Syntax("==").into());
-    }
-    if text.contains("/*!") {
-        return Err(Error::unsupported("/*!"));
-    }
     let parser = Parser::new(dialect)
         .with_recursion_limit(MAX_NESTING)
-        .with_tokens_with_locations(tokens);
+        .with_tokens_with_locations(tokenize(text, dialect)?);
     let mut reader = Reader {
         parser,
         text,
         release,
     };
-    reader
-        .statements()
-        .map_err(|error| match (error, reader.parser.peek_token().token) {
-            (Error::Unsupported(None), token)
-                if !matches!(token, Token::SemiColon | Token::EOF) && reader.parser.index() > 0 =>
-            {
-                Gap::Rest(&token.to_string()).into()
-            }
-            (error, _) => error,
-        })
+
+    match reader.statements() {
+        // Name the word at which reading has stopped, unless it is the first one.
+        Err(Error::Unsupported(None))
+            if reader.parser.index() > 0 && !reader.is_at_end_of_statement() =>
+        {
+            Err(Gap::Rest(&reader.peek().to_string()).into())
+        }
+        result => result,
+    }
+}
+
+/// Splits a request into tokens. Fails for one that is too long, or that `sqlparser` would misread.
+fn tokenize(text: &str, dialect: &dyn Dialect) -> Result<Vec<TokenWithSpan>> {
+    let tokens = Tokenizer::new(dialect, text)
+        .tokenize_with_location()
+        .map_err(|error| Error::from(Gap::Syntax(&error.message)))?;
+
+    for statement in tokens.split(|token| token.token == Token::SemiColon) {
+        let words = statement.iter().filter(|token| !is_data(&token.token));
+        if words.count() > MAX_WORDS {
+            return Err(Error::TooLarge);
+        }
+    }
+    // `sqlparser` takes it for `=`.
+    if tokens.iter().any(|token| token.token == Token::DoubleEq) {
+        return Err(Gap::Syntax("==").into());
+    }
+    // MySQL runs what is in such a comment, depending on its version.
+    if text.contains("/*!") {
+        return Err(Error::unsupported("/*!"));
+    }
+    Ok(tokens)
 }
 
 /// Returns whether a token can be in a list of constants, which may be long.
@@ -131,134 +96,12 @@ fn is_data(token: &Token) -> bool {
     )
 }
 
-/// Returns whether a table is surely within MySQL's limits on a page, a row and a key, even with
-/// four bytes for each character.
-fn fits_innodb(columns: &[Column]) -> bool {
-    const COLUMNS: usize = 30;
-    const ROW_CHARACTERS: usize = 16_000;
-    const KEY_CHARACTERS: usize = 767;
-    let lengths = || {
-        columns
-            .iter()
-            .filter_map(|it| Some((it.key, it.ty.declared_length()?)))
-    };
-    columns.len() <= COLUMNS
-        && lengths().map(|it| it.1).sum::<usize>() <= ROW_CHARACTERS
-        && lengths().all(|(key, length)| key.is_none() || length <= KEY_CHARACTERS)
-}
-
-struct Reader<'a> {
-    parser: Parser<'a>,
-    text: &'a str,
-    release: &'a Release,
-}
-
+// The method for a statement reads what follows the keywords by which `statement` has chosen it.
 impl Reader<'_> {
-    /// Consumes these keywords and symbols, if they all come next.
-    fn accept(&mut self, phrase: &str) -> bool {
-        let mut words = phrase.split(' ').enumerate();
-        let is_next = words.all(|(index, word)| {
-            self.parser
-                .peek_nth_token_ref(index)
-                .token
-                .to_string()
-                .eq_ignore_ascii_case(word)
-        });
-        if is_next {
-            phrase.split(' ').for_each(|_| self.parser.advance_token());
-        }
-        is_next
-    }
-
-    fn accept_in_mysql(&mut self, phrase: &str) -> bool {
-        !self.release.is_postgres() && self.accept(phrase)
-    }
-
-    fn accept_in_postgres(&mut self, phrase: &str) -> bool {
-        self.release.is_postgres() && self.accept(phrase)
-    }
-
-    fn expect(&mut self, phrase: &str) -> Result {
-        self.accept(phrase)
-            .then_some(())
-            .ok_or(Error::Unsupported(None))
-    }
-
-    /// Reads a clause, if its keywords come next.
-    fn clause<T>(
-        &mut self,
-        phrase: &str,
-        read: impl FnOnce(&mut Self) -> Result<T>,
-    ) -> Result<Option<T>> {
-        self.accept(phrase).then(|| read(self)).transpose()
-    }
-
-    fn list<T>(&mut self, mut read: impl FnMut(&mut Self) -> Result<T>) -> Result<Vec<T>> {
-        let mut items = vec![read(self)?];
-        while self.accept(",") {
-            items.push(read(self)?);
-        }
-        Ok(items)
-    }
-
-    fn tuple<T>(&mut self, read: impl FnMut(&mut Self) -> Result<T>) -> Result<Vec<T>> {
-        self.expect("(")?;
-        let items = self.list(read)?;
-        self.expect(")").map(|()| items)
-    }
-
-    fn ident(&mut self) -> Result<Ident> {
-        let ident = self.parser.parse_identifier()?;
-        Ok(Ident {
-            value: fold(&ident, self.release)?,
-            ..ident
-        })
-    }
-
-    fn name(&mut self) -> Result<String> {
-        Ok(self.ident()?.value)
-    }
-
-    fn expression(&mut self) -> Result<Expr> {
-        Ok(self.parser.parse_expr()?)
-    }
-
-    fn integer(&mut self) -> Result<u64> {
-        Ok(self.parser.parse_literal_uint()?)
-    }
-
-    fn string(&mut self) -> Result<String> {
-        match self.parser.next_token().token {
-            Token::SingleQuotedString(text) | Token::DoubleQuotedString(text) => Ok(text),
-            other => Err(Error::unsupported(other)),
-        }
-    }
-
-    fn filter(&mut self) -> Result<Option<Box<Expr>>> {
-        Ok(self.clause("WHERE", Self::expression)?.map(Box::new))
-    }
-
-    fn table(&mut self) -> Result<TableName> {
-        let first = self.ident()?;
-        Ok(match self.clause(".", Self::ident)? {
-            Some(name) => TableName {
-                qualifier: Some(first),
-                name,
-            },
-            None => TableName {
-                qualifier: None,
-                name: first,
-            },
-        })
-    }
-
     fn statements(&mut self) -> Result<Vec<Statement>> {
         let mut statements = Vec::new();
         loop {
-            if !matches!(
-                self.parser.peek_token_ref().token,
-                Token::SemiColon | Token::EOF
-            ) {
+            if !self.is_at_end_of_statement() {
                 statements.push(self.statement()?);
             }
             if self.parser.consume_token(&Token::EOF) {
@@ -269,105 +112,132 @@ impl Reader<'_> {
     }
 
     fn statement(&mut self) -> Result<Statement> {
-        Ok(if self.accept("SELECT") {
-            Statement::Select(self.select()?)
+        if self.accept("SELECT") {
+            self.select().map(Statement::Select)
         } else if self.accept("INSERT INTO") {
-            self.insert()?
+            self.insert().map(Statement::Insert)
         } else if self.accept("UPDATE") {
-            let table = self.table()?;
-            self.expect("SET")?;
-            let assignments =
-                self.list(|it| Ok((it.ident()?, it.expect("=").and_then(|()| it.expression())?)))?;
-            Statement::Update(table, assignments, self.filter()?)
+            self.update().map(Statement::Update)
         } else if self.accept("DELETE FROM") {
-            Statement::Delete(self.table()?, self.filter()?)
+            self.delete().map(Statement::Delete)
         } else if self.accept("CREATE DATABASE") {
-            let statement =
-                Statement::CreateDatabase(self.accept_in_mysql("IF NOT EXISTS"), self.name()?);
-            self.accept_in_mysql("CHARACTER SET utf8mb4");
-            statement
+            self.create_database()
         } else if self.accept("DROP DATABASE") {
-            Statement::DropDatabase(self.accept("IF EXISTS"), self.name()?)
+            let if_redundant = self.if_redundant("IF EXISTS");
+            Ok(Statement::DropDatabase(self.name()?, if_redundant))
         } else if self.accept("CREATE TABLE") {
-            Statement::CreateTable(self.accept("IF NOT EXISTS"), self.table()?, self.columns()?)
+            self.create_table()
         } else if self.accept("DROP TABLE") {
-            Statement::DropTable(self.accept("IF EXISTS"), self.table()?)
+            let if_redundant = self.if_redundant("IF EXISTS");
+            Ok(Statement::DropTable(self.table_name()?, if_redundant))
         } else if self.accept("ALTER USER") || self.accept_in_postgres("ALTER ROLE") {
-            self.set_password()?
+            self.set_password()
         } else if self.accept_in_mysql("FLUSH PRIVILEGES") {
-            Statement::FlushPrivileges
+            Ok(Statement::FlushPrivileges)
         } else if self.accept_in_mysql("SHOW DATABASES") {
-            Statement::ShowDatabases
+            Ok(Statement::ShowDatabases)
         } else if self.accept_in_mysql("SHOW TABLES") {
-            Statement::ShowTables(self.clause("FROM", Self::name)?)
+            self.clause("FROM", Self::name).map(Statement::ShowTables)
         } else if self.accept_in_postgres("SHOW data_directory")
             || self.accept_in_mysql("SHOW VARIABLES LIKE 'datadir'")
         {
-            Statement::ShowDataDirectory
+            Ok(Statement::ShowDataDirectory)
         } else if self.accept_in_mysql("DESCRIBE") || self.accept_in_mysql("DESC") {
-            Statement::Describe(self.table()?)
+            self.table_name().map(Statement::Describe)
         } else {
-            return Err(self.unknown_statement());
+            Err(self.unknown_statement())
+        }
+    }
+
+    fn insert(&mut self) -> Result<Insert> {
+        let table = self.table_name()?;
+        let columns = if *self.peek() == Token::LParen {
+            self.tuple(Self::ident)?
+        } else {
+            Vec::new()
+        };
+        let source = if self.accept("VALUES") {
+            InsertSource::Values(self.list(|reader| reader.tuple(Self::expression))?)
+        } else {
+            self.expect("SELECT")?;
+            InsertSource::Query(Box::new(self.select()?))
+        };
+        Ok(Insert {
+            table,
+            columns,
+            source,
         })
     }
 
-    /// Returns the next keyword or name in lower case, without consuming it.
-    fn next_word(&self) -> Option<String> {
-        match &self.parser.peek_token_ref().token {
-            Token::Word(it) => Some(it.value.to_lowercase()),
-            _ => None,
-        }
+    fn update(&mut self) -> Result<Update> {
+        let table = self.table_name()?;
+        self.expect("SET")?;
+        Ok(Update {
+            table,
+            assignments: self.list(Self::assignment)?,
+            filter: self.filter()?,
+        })
     }
 
-    fn unknown_statement(&mut self) -> Error {
-        if ["BEGIN", "COMMIT", "ROLLBACK", "START TRANSACTION"]
-            .iter()
-            .any(|it| self.accept(it))
-        {
-            Gap::Transaction.into()
-        } else if self.next_word().is_some_and(|it| !has_word(VERBS, &it)) {
-            self.syntax_error()
+    fn assignment(&mut self) -> Result<Assignment> {
+        let column = self.ident()?;
+        self.expect("=")?;
+        let expression = self.expression()?;
+        Ok(Assignment { column, expression })
+    }
+
+    fn delete(&mut self) -> Result<Delete> {
+        Ok(Delete {
+            table: self.table_name()?,
+            filter: self.filter()?,
+        })
+    }
+
+    fn create_database(&mut self) -> Result<Statement> {
+        let if_redundant = if self.release.is_postgres() {
+            IfRedundant::Fail
         } else {
-            Error::Unsupported(None)
-        }
+            self.if_redundant("IF NOT EXISTS")
+        };
+        let name = self.name()?;
+        self.accept_in_mysql("CHARACTER SET utf8mb4");
+        Ok(Statement::CreateDatabase(name, if_redundant))
     }
 
-    /// Returns the error about the next token.
-    fn syntax_error(&self) -> Error {
-        let TokenWithSpan { token, span } = self.parser.peek_token();
-        let mysql = format!(
-            "You have an error in your SQL syntax; check the manual that corresponds to your {} \
-             server version for the right syntax to use near '{:.80}' at line {}",
-            self.release.product,
-            &self.text[self.offset(span.start)..],
-            span.start.line
-        );
-        Error::new(
-            format!("syntax error at or near \"{token}\""),
-            "1064 (42000)",
-            mysql,
-        )
-        .at(span)
+    fn create_table(&mut self) -> Result<Statement> {
+        Ok(Statement::CreateTable {
+            if_redundant: self.if_redundant("IF NOT EXISTS"),
+            table: self.table_name()?,
+            columns: self.columns()?,
+        })
+    }
+
+    /// Reads `IF EXISTS` or `IF NOT EXISTS`, whichever `phrase` is, if it comes next.
+    fn if_redundant(&mut self, phrase: &str) -> IfRedundant {
+        if self.accept(phrase) {
+            IfRedundant::Skip
+        } else {
+            IfRedundant::Fail
+        }
     }
 
     fn set_password(&mut self) -> Result<Statement> {
-        let (user, host);
-        if self.release.is_postgres() {
-            (user, host) = (self.name()?, String::new());
+        let (user, host) = if self.release.is_postgres() {
+            let role = self.name()?;
             self.accept("WITH");
             self.accept("ENCRYPTED");
             self.expect("PASSWORD")?;
+            (role, String::new())
         } else {
-            user = self.parser.parse_identifier()?.value;
-            if !is_simple_name(&user) {
-                return Err(Error::unsupported(user));
-            }
-            host = self.clause("@", Self::string)?.unwrap_or("%".into());
+            let account = self.mysql_account()?;
             self.expect("IDENTIFIED BY")?;
-        }
+            account
+        };
+
+        // Apart from these keywords, a word is a password with the wrong quotes or none.
         if self
-            .next_word()
-            .is_some_and(|it| !has_word("null password random", &it))
+            .peek_word()
+            .is_some_and(|word| !has_word("null password random", &word))
         {
             return Err(self.syntax_error());
         }
@@ -378,201 +248,25 @@ impl Reader<'_> {
         })
     }
 
-    fn insert(&mut self) -> Result<Statement> {
-        let table = self.table()?;
-        let has_columns = self.parser.peek_token_ref().token == Token::LParen;
-        let columns = if has_columns {
-            self.tuple(Self::ident)?
+    /// Reads `'user'@'host'`, and returns the user and the host. Without a host, it is `%`.
+    fn mysql_account(&mut self) -> Result<(String, String)> {
+        let user = self.parser.parse_identifier()?.value;
+        if !is_simple_name(&user) {
+            return Err(Error::unsupported(user));
+        }
+        let host = self.clause("@", Self::string)?.unwrap_or("%".into());
+        Ok((user, host))
+    }
+
+    /// Rejects a statement whose first word no real server knows. Any other is unsupported.
+    fn unknown_statement(&mut self) -> Error {
+        const TRANSACTION: [&str; 4] = ["BEGIN", "COMMIT", "ROLLBACK", "START TRANSACTION"];
+        if TRANSACTION.iter().any(|phrase| self.accept(phrase)) {
+            Gap::Transaction.into()
+        } else if self.peek_word().is_some_and(|word| !has_word(VERBS, &word)) {
+            self.syntax_error()
         } else {
-            Vec::new()
-        };
-        let source = if self.accept("VALUES") {
-            Source::Values(self.list(|it| it.tuple(Self::expression))?)
-        } else {
-            self.expect("SELECT")?;
-            Source::Query(self.select()?.into())
-        };
-        Ok(Statement::Insert(table, columns, source))
-    }
-
-    fn select(&mut self) -> Result<Select> {
-        let mut count = 0;
-        let items = self.list(|it| {
-            count += 1;
-            if count > MAX_COLUMNS {
-                Err(Error::TooLarge)
-            } else {
-                it.item()
-            }
-        })?;
-        Ok(Select {
-            items,
-            from: self.clause("FROM", Self::relation)?,
-            filter: self.filter()?,
-            order: self.clause("ORDER BY", |it| {
-                Ok((it.ident()?, !it.accept("ASC") && it.accept("DESC")))
-            })?,
-            limit: self.clause("LIMIT", Self::integer)?,
-        })
-    }
-
-    fn item(&mut self) -> Result<Option<(Expr, String)>> {
-        if self.accept("*") {
-            return Ok(None);
+            Error::Unsupported(None)
         }
-        let start = self.parser.peek_token_ref().span.start;
-        let expression = self.expression()?;
-        let end = self.parser.peek_token_ref().span.start;
-        let name = match (self.clause("AS", Self::name)?, &expression) {
-            (Some(alias), _) => alias,
-            _ if self.release.is_postgres() => self
-                .postgres_name(&expression)?
-                .unwrap_or("?column?".into()),
-            (_, Expr::Identifier(ident)) => ident.value.clone(),
-            (_, Expr::Value(it)) if let Some(text) = it.value.clone().into_string() => text,
-            _ => self.text[self.offset(start)..self.offset(end)]
-                .trim_end()
-                .into(),
-        };
-        Ok(Some((expression, name)))
-    }
-
-    fn postgres_name(&self, expression: &Expr) -> Result<Option<String>> {
-        Ok(match expression {
-            Expr::Identifier(ident) => Some(fold(ident, self.release)?),
-            Expr::Function(it) => Some(it.name.to_string().to_lowercase()),
-            Expr::Nested(inner) => self.postgres_name(inner)?,
-            Expr::Cast { expr, .. } => self.postgres_name(expr)?.or(Some("text".into())),
-            _ => None,
-        })
-    }
-
-    /// Returns the byte offset of a location. That of the end of the text is empty.
-    fn offset(&self, Location { line, column }: Location) -> usize {
-        let Some(lines) = (line as usize).checked_sub(1) else {
-            return self.text.len();
-        };
-        let start = self
-            .text
-            .split_inclusive('\n')
-            .take(lines)
-            .map(str::len)
-            .sum();
-        let characters = self.text[start..].chars().take(column as usize - 1);
-        start + characters.map(char::len_utf8).sum::<usize>()
-    }
-
-    fn relation(&mut self) -> Result<Relation> {
-        const SERIES: &str = "generate_series";
-        if !self.accept_in_postgres(SERIES) {
-            return self.table().map(Relation::Table);
-        }
-        let [first, last] = self.tuple(Self::integer)?[..] else {
-            return Err(Error::unsupported(SERIES));
-        };
-        let has_alias = self.accept("AS")
-            || self
-                .next_word()
-                .is_some_and(|it| fold(&Ident::new(it), self.release).is_ok());
-        Ok(Relation::Series(
-            first..=last,
-            if has_alias {
-                self.name()?
-            } else {
-                SERIES.into()
-            },
-        ))
-    }
-
-    fn columns(&mut self) -> Result<Vec<Column>> {
-        let mut columns = Vec::<Column>::new();
-        if self.accept_in_postgres("( )") {
-            return Ok(columns);
-        }
-        self.tuple(|it| {
-            let key = it.clause("PRIMARY KEY (", Self::name)?;
-            let name = key.clone().map_or_else(|| it.name(), Ok)?;
-            match (
-                key,
-                columns
-                    .iter_mut()
-                    .find(|it| it.name.eq_ignore_ascii_case(&name)),
-            ) {
-                (Some(_), Some(column)) if column.key.is_none() => {
-                    (column.key, column.is_required) = (Some(Key::Primary), true);
-                    it.expect(")")
-                }
-                (None, None) => it.column(&name).map(|column| columns.push(column)),
-                _ => Err(Error::unsupported(name)),
-            }
-        })?;
-        self.accept_in_mysql("ENGINE = InnoDB");
-        self.accept_in_mysql("DEFAULT CHARSET = utf8mb4");
-        let count = |test: fn(&Column) -> bool| columns.iter().filter(|it| test(it)).count();
-        // Each of these is an error in MySQL, or has an implicit default in old versions.
-        let is_special_in_mysql = |it: &Column| {
-            (it.has_sequence() && (it.key.is_none() || it.ty.class != Class::Integer))
-                || (it.ty.name == "text" && (it.key.is_some() || it.default.is_some()))
-                || (it.ty.name == "timestamp"
-                    && it.default.is_none()
-                    && self.release.is_like_mysql_5())
-        };
-        if let Some(column) = columns
-            .iter()
-            .find(|it| !self.release.is_postgres() && is_special_in_mysql(it))
-        {
-            return Err(Error::unsupported(format!(
-                "{} {}",
-                column.name, column.ty.name
-            )));
-        }
-        if columns.len() > MAX_COLUMNS || (!self.release.is_postgres() && !fits_innodb(&columns)) {
-            return Err(Gap::LargeTable.into());
-        }
-        if count(Column::has_sequence) > 1 || count(|it| it.key == Some(Key::Primary)) > 1 {
-            return Err(Error::Unsupported(None));
-        }
-        Ok(columns)
-    }
-
-    fn column(&mut self, name: &str) -> Result<Column> {
-        let spelling = self.parser.parse_data_type()?.to_string().to_lowercase();
-        let ty =
-            Type::parse(&spelling, self.release).ok_or_else(|| Error::unsupported(&spelling))?;
-        let mut column = Column::new(name, ty);
-        column.default = spelling
-            .ends_with("serial")
-            .then_some(ColumnDefault::Sequence);
-        loop {
-            column.is_required |= column.has_sequence() || column.key == Some(Key::Primary);
-            if self.accept("NOT NULL") {
-                column.is_required = true;
-            } else if self.accept("PRIMARY KEY") {
-                column.key = Some(Key::Primary);
-            } else if self.accept("UNIQUE") {
-                column.key.get_or_insert(Key::Unique);
-            } else if !column.is_required && (self.accept("NULL") || self.accept("DEFAULT NULL")) {
-                // This is what a column has anyway.
-            } else if column.default.is_none() && self.accept_in_mysql("AUTO_INCREMENT") {
-                column.default = Some(ColumnDefault::Sequence);
-            } else if column.default.is_none() && self.accept("DEFAULT") {
-                column.default = Some(self.default(&column)?);
-            } else {
-                return Ok(column);
-            }
-        }
-    }
-
-    fn default(&mut self, column: &Column) -> Result<ColumnDefault> {
-        for function in ["now ( )", "CURRENT_TIMESTAMP"] {
-            if column.is_timestamp() && self.accept(function) {
-                return Ok(ColumnDefault::Now(function.replace(' ', "")));
-            }
-        }
-        let literal = self.parser.parse_value()?.value;
-        let value = Value::literal(&literal, self.release)?;
-        let text = column.ty.convert(&value, "", self.release).ok().flatten();
-        text.map(ColumnDefault::Constant)
-            .ok_or_else(|| Error::unsupported(format!("DEFAULT {literal}")))
     }
 }

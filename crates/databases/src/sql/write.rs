@@ -3,7 +3,7 @@
 use super::catalog::{Column, ColumnDefault, Key, Table};
 use super::execute::{OpenTable, Transaction};
 use super::expression::Scope;
-use super::syntax::{Source, TableName};
+use super::statement::{Assignment, InsertSource, TableName};
 use super::types::Class;
 use super::value::{SortKey, Value};
 use super::{Error, Outcome, Result};
@@ -20,7 +20,7 @@ impl Transaction<'_, '_> {
         &mut self,
         name: &TableName,
         names: &[Ident],
-        source: &Source,
+        source: &InsertSource,
     ) -> Result<Outcome> {
         let mut open = self.open(name)?;
         let columns = open.table.columns.clone();
@@ -60,7 +60,7 @@ impl Transaction<'_, '_> {
             });
             rows.push(cells.collect::<Result<Row>>());
         }
-        let is_query = matches!(source, Source::Query(_));
+        let is_query = matches!(source, InsertSource::Query(_));
         // Only MySQL converts a list one row at a time. How a query fails depends on its plan.
         if (is_query || self.release.is_postgres())
             && let Some(Err(error)) = rows.extract_if(.., |it| it.is_err()).next()
@@ -133,14 +133,14 @@ impl Transaction<'_, '_> {
     pub(super) fn update(
         &mut self,
         name: &TableName,
-        assignments: &[(Ident, Expr)],
+        assignments: &[Assignment],
         filter: Option<&Expr>,
     ) -> Result<Outcome> {
         let mut open = self.open(name)?;
         let columns = open.table.columns.clone();
         let matches = self.matches(filter, &columns, &open.rows)?;
-        let targets = self.targets(&open, assignments.iter().map(|it| &it.0))?;
-        for (&index, (_, expression)) in targets.iter().zip(assignments) {
+        let targets = self.targets(&open, assignments.iter().map(|it| &it.column))?;
+        for (&index, Assignment { expression, .. }) in targets.iter().zip(assignments) {
             let value = self.evaluate(expression, Scope::new(&columns, &[]))?;
             // PostgreSQL converts a constant even if no row matches.
             if self.release.is_postgres() {
@@ -153,7 +153,7 @@ impl Transaction<'_, '_> {
             let mut row = old.clone();
             if is_match {
                 matched += 1;
-                for (&index, (_, expression)) in targets.iter().zip(assignments) {
+                for (&index, Assignment { expression, .. }) in targets.iter().zip(assignments) {
                     // In MySQL, an assignment sees those before it.
                     let seen = if self.release.is_postgres() {
                         &old
@@ -230,9 +230,9 @@ impl Transaction<'_, '_> {
     }
 
     /// Returns the number of columns, and the rows.
-    fn source(&mut self, source: &Source) -> Result<(usize, Vec<Vec<Value>>)> {
+    fn source(&mut self, source: &InsertSource) -> Result<(usize, Vec<Vec<Value>>)> {
         match source {
-            Source::Query(select) => {
+            InsertSource::Query(select) => {
                 let (columns, rows) = self.select(select)?;
                 let typed = |row: &Row| {
                     columns
@@ -243,10 +243,10 @@ impl Transaction<'_, '_> {
                 };
                 Ok((columns.len(), rows.iter().map(typed).collect()))
             }
-            Source::Values(rows) if rows.iter().any(|it| it.len() != rows[0].len()) => {
+            InsertSource::Values(rows) if rows.iter().any(|it| it.len() != rows[0].len()) => {
                 Err(Error::unsupported("VALUES"))
             }
-            Source::Values(rows) => {
+            InsertSource::Values(rows) => {
                 let values = rows.iter().map(|row| {
                     row.iter()
                         .map(|it| self.evaluate(it, Scope::new(&[], &[])))
