@@ -7,12 +7,14 @@
 //! a table's columns, and the creation of users.
 
 pub(crate) mod catalog;
+mod condition;
 mod convert;
 pub(crate) mod directory;
 mod error;
 pub(crate) mod execute;
 mod expression;
 mod fault;
+mod function;
 mod name;
 mod outcome;
 pub(crate) mod script;
@@ -20,6 +22,7 @@ mod select;
 mod show;
 mod statement;
 mod syntax;
+mod system_view;
 pub(crate) mod types;
 mod value;
 mod write;

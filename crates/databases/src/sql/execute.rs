@@ -4,7 +4,7 @@ use super::catalog::{Account, Catalog, Column, Table};
 use super::directory::{DataDirectory, load};
 use super::statement::{IfRedundant, Statement, TableName};
 use super::syntax::parse;
-use super::{Error, Field, Outcome, Result, ResultSet, show};
+use super::{Error, Outcome, Result, ResultSet, show};
 use crate::gap::Gap;
 use crate::rows::Row;
 use crate::{Release, rows};
@@ -143,18 +143,7 @@ impl<'a, 'f> Transaction<'a, 'f> {
                 strictly(self.update(&update.table, &update.assignments, update.filter.as_deref()))
             }
             Statement::Delete(delete) => self.delete(&delete.table, delete.filter.as_deref()),
-            Statement::Select(select) => {
-                let (columns, rows) = self.select(&select)?;
-                let field = |it: Column| Field {
-                    name: it.name,
-                    is_numeric: it.ty.class.is_numeric(),
-                    is_nullable: !it.is_required,
-                };
-                Ok(Outcome::Rows(ResultSet {
-                    fields: columns.into_iter().map(field).collect(),
-                    rows,
-                }))
-            }
+            Statement::Select(select) => Ok(Outcome::Rows(self.select(&select)?.into())),
             Statement::SetPassword { .. } | Statement::FlushPrivileges
                 if self.login.account.grant.is_some() =>
             {

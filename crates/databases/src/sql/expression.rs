@@ -1,22 +1,21 @@
-//! Evaluates expressions.
+//! Evaluates expressions. Those that are true or false are in [`condition`](super::condition).
 //!
 //! Every operand is evaluated, so a run on a row of `NULL`s finds the type of an expression, and
 //! what is wrong with it, even if its table is empty.
+//!
+//! Not modeled: subqueries, qualified column names, casts other than to `text`, division, and
+//! arithmetic on anything but integers of 32 bits.
 
 use super::catalog::Column;
 use super::execute::Transaction;
-use super::name::{fold, is_reserved};
+use super::function::{FunctionCall, concatenate};
+use super::name::fold;
 use super::types::Class;
-use super::value::{Comparison, Value, format_time};
-use super::{Error, Result};
-use crate::Release;
+use super::value::Value;
+use super::{Error, Result, fault};
 use crate::gap::Gap;
-use sqlparser::ast::{
-    self, BinaryOperator, CastKind, DataType, Expr, FunctionArg, FunctionArgExpr,
-    FunctionArguments, Ident, UnaryOperator,
-};
-use std::cmp::Ordering;
-use tsunagu_shell::{glob_matcher, limits, md5};
+use sqlparser::ast::{self, BinaryOperator, CastKind, DataType, Expr, Ident, UnaryOperator};
+use tsunagu_shell::limits;
 
 /// How many operators can be applied to each other's results.
 const MAX_DEPTH: usize = 40;
@@ -42,135 +41,27 @@ impl<'a> Scope<'a> {
         }
     }
 
+    /// Creates one for checking an expression before any row is read.
+    pub(super) fn of_nulls(columns: &'a [Column]) -> Scope<'a> {
+        Scope::new(columns, &[])
+    }
+
+    pub(super) fn in_clause(self, clause: &'a str) -> Scope<'a> {
+        Scope { clause, ..self }
+    }
+
+    /// Returns the scope of an operand. Fails before the recursion could exhaust the stack.
     fn deeper(self) -> Result<Scope<'a>> {
         let depth = self.depth + 1;
-        (depth <= MAX_DEPTH)
-            .then_some(Scope { depth, ..self })
-            .ok_or(Error::TooLarge)
-    }
-}
-
-/// Combines conditions in three-valued logic. `decisive` is `true` for OR, and `false` for AND.
-fn combine(conditions: &[Option<bool>], decisive: bool) -> Option<bool> {
-    match conditions.contains(&Some(decisive)) {
-        true => Some(decisive),
-        false => (!conditions.contains(&None)).then_some(!decisive),
-    }
-}
-
-/// Returns the test of an operator that compares.
-fn comparison(operator: &BinaryOperator) -> Option<fn(Ordering) -> bool> {
-    Some(match operator {
-        BinaryOperator::Eq => Ordering::is_eq,
-        BinaryOperator::NotEq => Ordering::is_ne,
-        BinaryOperator::Lt => Ordering::is_lt,
-        BinaryOperator::LtEq => Ordering::is_le,
-        BinaryOperator::Gt => Ordering::is_gt,
-        BinaryOperator::GtEq => Ordering::is_ge,
-        _ => return None,
-    })
-}
-
-/// Returns the name and the arguments of a plain call of a function.
-pub(super) fn call_of<'e>(
-    expression: &'e Expr,
-    release: &Release,
-) -> Option<(String, Vec<&'e FunctionArgExpr>)> {
-    let Expr::Function(ast::Function {
-        name,
-        args,
-        within_group,
-        uses_odbc_syntax: false,
-        parameters: FunctionArguments::None,
-        filter: None,
-        null_treatment: None,
-        over: None,
-    }) = expression
-    else {
-        return None;
-    };
-    let name = name.to_string().to_lowercase();
-    let arguments = match args {
-        FunctionArguments::None => &[][..],
-        // PostgreSQL's keywords, such as `current_date`, take no parentheses.
-        _ if release.is_postgres() && is_reserved(&name, release) => return None,
-        FunctionArguments::List(it)
-            if it.duplicate_treatment.is_none() && it.clauses.is_empty() =>
-        {
-            &it.args
+        if depth > MAX_DEPTH {
+            return Err(Error::TooLarge);
         }
-        _ => return None,
-    };
-    let arguments = arguments.iter().map(|it| match it {
-        FunctionArg::Unnamed(it) => Some(it),
-        _ => None,
-    });
-    within_group
-        .is_empty()
-        .then_some((name, arguments.collect::<Option<_>>()?))
+        Ok(Scope { depth, ..self })
+    }
 }
 
 impl Transaction<'_, '_> {
-    /// Returns the index of a column, whose name has been folded.
-    pub(super) fn position(
-        &self,
-        columns: &[Column],
-        ident: &Ident,
-        clause: &str,
-    ) -> Result<usize> {
-        let name = &ident.value;
-        let index = columns
-            .iter()
-            .position(|it| self.is_same_name(&it.name, name));
-        index.ok_or_else(|| match &**name {
-            "ctid" | "oid" | "xmin" | "xmax" => Error::unsupported(name),
-            _ => {
-                let mysql = format!("Unknown column '{name}' in '{clause}'");
-                Error::new(
-                    format!("column \"{name}\" does not exist"),
-                    "1054 (42S22)",
-                    mysql,
-                )
-                .at(ident.span)
-            }
-        })
-    }
-
-    pub(super) fn is_same_name(&self, column: &str, name: &str) -> bool {
-        column == name || (!self.release.is_postgres() && column.eq_ignore_ascii_case(name))
-    }
-
-    /// Returns whether a row satisfies the `WHERE` clause.
-    pub(super) fn satisfies(&mut self, filter: Option<&Expr>, scope: Scope<'_>) -> Result<bool> {
-        let scope = Scope {
-            clause: "where clause",
-            ..scope
-        };
-        filter.map_or(Ok(true), |it| Ok(self.truth(it, scope)? == Some(true)))
-    }
-
-    fn truth(&mut self, expression: &Expr, scope: Scope<'_>) -> Result<Option<bool>> {
-        let (value, no) = (
-            self.evaluate(expression, scope)?,
-            Value::boolean(Some(false), self.release),
-        );
-        if value.class != no.class {
-            return Err(Gap::MixedTypes.into());
-        }
-        Ok(value.text.is_some().then(|| value.text != no.text))
-    }
-
-    pub(super) fn now(&self, class: Class) -> Value {
-        let now = self.files.now();
-        let (class, now) = match class {
-            Class::TimestampTz if !self.release.is_postgres() => {
-                (Class::Timestamp, now - now % 1000)
-            }
-            _ => (class, now),
-        };
-        Value::new(class, format_time(crate::utc(now), class))
-    }
-
+    /// Returns the value of an expression. Rejects one with an unknown column.
     pub(super) fn evaluate(&mut self, expression: &Expr, scope: Scope<'_>) -> Result<Value> {
         let scope = scope.deeper()?;
         match self.condition(expression, scope)? {
@@ -181,32 +72,17 @@ impl Transaction<'_, '_> {
 
     /// Evaluates an expression that is no condition, unless that is in parentheses. The servers and
     /// `sqlparser` each group `a < b = c` differently.
-    fn operand(&mut self, expression: &Expr, scope: Scope<'_>) -> Result<Value> {
+    pub(super) fn operand(&mut self, expression: &Expr, scope: Scope<'_>) -> Result<Value> {
         let scope = scope.deeper()?;
         let value = match expression {
-            Expr::Value(it) => Value::literal(&it.value, self.release)?,
+            Expr::Value(literal) => Value::literal(&literal.value, self.release)?,
             Expr::Nested(inner) => self.evaluate(inner, scope)?,
             Expr::Identifier(ident) if ident.value.starts_with("@@") => {
                 self.function(&ident.value.to_lowercase(), &[])?
             }
-            Expr::Identifier(ident) => {
-                let ident = Ident {
-                    value: fold(ident, self.release)?,
-                    ..ident.clone()
-                };
-                let index = self.position(scope.columns, &ident, scope.clause)?;
-                scope.columns[index].value(scope.row.get(index).unwrap_or(&None))
-            }
-            Expr::UnaryOp {
-                op: UnaryOperator::Minus,
-                expr,
-            } if let Expr::Value(it) = &**expr
-                && let ast::Value::Number(digits, is_long) = &it.value =>
-            {
-                Value::literal(
-                    &ast::Value::Number(format!("-{digits}"), *is_long),
-                    self.release,
-                )?
+            Expr::Identifier(ident) => self.column_value(ident, scope)?,
+            _ if let Some(number) = negative_number(expression) => {
+                Value::literal(&number, self.release)?
             }
             Expr::Cast {
                 kind: CastKind::Cast | CastKind::DoubleColon,
@@ -219,13 +95,8 @@ impl Transaction<'_, '_> {
                 let operands = [self.operand(left, scope)?, self.operand(right, scope)?];
                 self.operate(op, &operands)?
             }
-            _ if let Some((name, arguments)) = call_of(expression, self.release) => {
-                let values = arguments.iter().map(|it| match it {
-                    FunctionArgExpr::Expr(it) => self.evaluate(it, scope),
-                    _ => Err(Error::unsupported(&name)),
-                });
-                let values = values.collect::<Result<Vec<_>>>()?;
-                self.function(&name, &values)?
+            _ if let Some(call) = FunctionCall::of(expression, self.release) => {
+                self.call(&call, scope)?
             }
             _ => return Err(Error::Unsupported(None)),
         };
@@ -233,153 +104,84 @@ impl Transaction<'_, '_> {
         Ok(value)
     }
 
-    /// Returns `None` if the expression is of another kind.
-    fn condition(&mut self, expression: &Expr, scope: Scope<'_>) -> Result<Option<Value>> {
-        let truth = match expression {
-            Expr::IsNull(it) => Some(self.operand(it, scope)?.text.is_none()),
-            Expr::IsNotNull(it) => Some(self.operand(it, scope)?.text.is_some()),
-            Expr::UnaryOp {
-                op: UnaryOperator::Not,
-                expr,
-            } => self.truth(expr, scope)?.map(|it| !it),
-            Expr::BinaryOp { left, op, right } if let Some(test) = comparison(op) => {
-                let comparison = match op {
-                    BinaryOperator::Eq | BinaryOperator::NotEq => Comparison::Equality,
-                    _ => Comparison::Order,
-                };
-                let (left, right) = (self.operand(left, scope)?, self.operand(right, scope)?);
-                left.compare(&right, comparison, self.release)?.map(test)
-            }
-            Expr::BinaryOp {
-                left,
-                op: op @ (BinaryOperator::And | BinaryOperator::Or),
-                right,
-            } => combine(
-                &[self.truth(left, scope)?, self.truth(right, scope)?],
-                *op == BinaryOperator::Or,
-            ),
-            Expr::In {
-                expr,
-                target: ast::InTarget::List(list),
-                negated,
-                global: false,
-            } => {
-                let (value, release) = (self.operand(expr, scope)?, self.release);
-                let equalities = list.iter().map(|it| {
-                    Ok(value
-                        .compare(&self.evaluate(it, scope)?, Comparison::Equality, release)?
-                        .map(Ordering::is_eq))
-                });
-                combine(&equalities.collect::<Result<Vec<_>>>()?, true).map(|it| it != *negated)
-            }
-            Expr::Like {
-                negated,
-                any: false,
-                expr,
-                pattern,
-                escape_char: None,
-            } => {
-                let (value, pattern) = (self.operand(expr, scope)?, self.operand(pattern, scope)?);
-                self.like(value, pattern)?.map(|it| it != *negated)
-            }
-            _ => return Ok(None),
-        };
-        Ok(Some(Value::boolean(truth, self.release)))
-    }
-
-    fn like(&self, value: Value, pattern: Value) -> Result<Option<bool>> {
-        const STEPS: u64 = 20;
-        let unsupported = || Error::unsupported("LIKE");
-        if !value.class.is_text()
-            || !pattern.class.is_text()
-            || pattern.unpadded().contains(['*', '?', '[', '\\'])
+    /// Returns the index of a column, whose name has been folded. MySQL's rejection of an unknown
+    /// one names the `clause`.
+    pub(super) fn column_index(
+        &self,
+        columns: &[Column],
+        ident: &Ident,
+        clause: &str,
+    ) -> Result<usize> {
+        let name = ident.value.as_str();
+        match columns
+            .iter()
+            .position(|column| self.is_same_name(&column.name, name))
         {
-            return Err(unsupported());
-        }
-        let Some((mut text, mut pattern)) = value.text.zip(pattern.text) else {
-            return Ok(None);
-        };
-        if !self.release.is_postgres() {
-            if !text.is_ascii() || !pattern.is_ascii() {
-                return Err(unsupported());
+            Some(index) => Ok(index),
+            // PostgreSQL has such columns without their being declared.
+            None if matches!(name, "ctid" | "oid" | "xmin" | "xmax") => {
+                Err(Error::unsupported(name))
             }
-            (text, pattern) = (text.to_lowercase(), pattern.to_lowercase());
+            None => Err(fault::unknown_column(name, clause).at(ident.span)),
         }
-        self.spend(STEPS)?;
-        let matches = glob_matcher(&pattern.replace('%', "*").replace('_', "?"))
-            .map_err(|_| unsupported())?;
-        Ok(Some(matches(&text)))
     }
 
+    /// Compares the names of columns, in which MySQL ignores case.
+    pub(super) fn is_same_name(&self, column: &str, name: &str) -> bool {
+        column == name || (!self.release.is_postgres() && column.eq_ignore_ascii_case(name))
+    }
+
+    fn column_value(&self, ident: &Ident, scope: Scope<'_>) -> Result<Value> {
+        let folded = Ident {
+            value: fold(ident, self.release)?,
+            ..*ident
+        };
+        let index = self.column_index(scope.columns, &folded, scope.clause)?;
+        let cell = scope.row.get(index).unwrap_or(&None);
+        Ok(scope.columns[index].value(cell))
+    }
+
+    /// Applies `+`, `-`, `*` or PostgreSQL's `||`.
     fn operate(&self, operator: &BinaryOperator, operands: &[Value; 2]) -> Result<Value> {
-        let [left, right] = operands;
-        // Beyond 32 bits, the result depends on the exact types.
-        let arithmetic = |apply: fn(i32, i32) -> Option<i32>| {
-            let result = left
-                .text
-                .as_ref()
-                .zip(right.text.as_ref())
-                .map(|(left, right)| apply(left.parse().ok()?, right.parse().ok()?));
-            if operands.iter().any(|it| it.class != Class::Integer) || result == Some(None) {
-                return Err(Error::unsupported(operator));
+        let has_text = operands.iter().any(|operand| operand.class.is_text());
+        let result = match operator {
+            BinaryOperator::Plus => calculate(operands, i32::checked_add),
+            BinaryOperator::Minus => calculate(operands, i32::checked_sub),
+            BinaryOperator::Multiply => calculate(operands, i32::checked_mul),
+            BinaryOperator::StringConcat if self.release.is_postgres() && has_text => {
+                Some(concatenate(operands)?)
             }
-            Ok(Value {
-                class: Class::Integer,
-                text: result.flatten().map(|it| it.to_string()),
-            })
+            _ => None,
         };
-        match operator {
-            BinaryOperator::Plus => arithmetic(i32::checked_add),
-            BinaryOperator::Minus => arithmetic(i32::checked_sub),
-            BinaryOperator::Multiply => arithmetic(i32::checked_mul),
-            BinaryOperator::StringConcat
-                if self.release.is_postgres() && operands.iter().any(|it| it.class.is_text()) =>
-            {
-                concatenate(operands)
-            }
-            _ => Err(Error::unsupported(operator)),
-        }
-    }
-
-    fn function(&mut self, name: &str, arguments: &[Value]) -> Result<Value> {
-        const POSTGRES: bool = true;
-        const MYSQL: bool = false;
-        let text = Value::nullable_text;
-        Ok(match (name, arguments, self.release.is_postgres()) {
-            ("now" | "current_timestamp", [], _) => self.now(Class::TimestampTz),
-            ("current_date", [], _) | ("curdate", [], MYSQL) => self.now(Class::Date),
-            ("current_database", [], POSTGRES) | ("database", [], MYSQL) => {
-                text(self.login.database.clone())
-            }
-            ("current_user", [], POSTGRES) => Value::new(Class::Text, &self.login.account.user),
-            ("version", [], _) | ("@@version", [], MYSQL) => Value::new(Class::Text, self.release),
-            ("random", [], POSTGRES) | ("rand", [], MYSQL) => {
-                Value::new(Class::Float, self.login.generator.f64())
-            }
-            ("md5", [it], _) if it.class.is_text() => {
-                text(it.text.as_ref().map(|_| md5(it.unpadded())))
-            }
-            ("concat", [_, ..], MYSQL) => concatenate(arguments)?,
-            ("@@datadir", [], MYSQL) => Value::new(Class::Text, self.directory.file("")),
-            ("@@hostname", [], MYSQL) => text(
-                crate::read_text(self.files, "/etc/hostname")
-                    .ok()
-                    .map(|it| it.trim().into()),
-            ),
-            _ => return Err(Error::unsupported(name)),
-        })
+        result.ok_or_else(|| Error::unsupported(operator))
     }
 }
 
-fn concatenate(values: &[Value]) -> Result<Value> {
-    if values.iter().any(|it| it.class == Class::Boolean) {
-        return Err(Gap::MixedTypes.into());
+/// Returns a minus sign before a number as one literal.
+fn negative_number(expression: &Expr) -> Option<ast::Value> {
+    if let Expr::UnaryOp {
+        op: UnaryOperator::Minus,
+        expr,
+    } = expression
+        && let Expr::Value(literal) = &**expr
+        && let ast::Value::Number(digits, is_long) = &literal.value
+    {
+        Some(ast::Value::Number(format!("-{digits}"), *is_long))
+    } else {
+        None
     }
-    let texts = values
-        .iter()
-        .map(|it| it.text.as_ref().map(|_| it.unpadded()));
-    Ok(Value {
-        class: Class::Text,
-        text: texts.collect(),
-    })
+}
+
+/// Returns `None` unless the operands and the result are integers of 32 bits. Beyond that, the
+/// result depends on the exact types.
+fn calculate([left, right]: &[Value; 2], apply: fn(i32, i32) -> Option<i32>) -> Option<Value> {
+    let class = Class::Integer;
+    if left.class != class || right.class != class {
+        return None;
+    }
+    let (Some(left), Some(right)) = (&left.text, &right.text) else {
+        return Some(Value { class, text: None });
+    };
+    let result = apply(left.parse().ok()?, right.parse().ok()?)?;
+    Some(Value::new(class, result))
 }

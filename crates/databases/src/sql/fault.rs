@@ -23,3 +23,11 @@ pub(super) fn too_long(type_name: &str, place: &str) -> Error {
     Error::postgres(format!("value too long for type {type_name}"))
         .or_mysql("1406 (22001)", format!("Data too long for {place}"))
 }
+
+/// `clause` is the part of the statement as MySQL names it, such as `where clause`.
+pub(super) fn unknown_column(name: &str, clause: &str) -> Error {
+    Error::postgres(format!("column \"{name}\" does not exist")).or_mysql(
+        "1054 (42S22)",
+        format!("Unknown column '{name}' in '{clause}'"),
+    )
+}

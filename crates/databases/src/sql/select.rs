@@ -1,244 +1,242 @@
-//! `SELECT`.
+//! `SELECT`, from at most one table. Without `ORDER BY`, rows come in the order of the table's file.
+//!
+//! Not modeled: aggregates other than a single `count`, and ordering by an expression or by several
+//! columns.
 
 use super::catalog::Column;
 use super::execute::Transaction;
-use super::expression::{Scope, call_of};
-use super::statement::{FromItem, MAX_COLUMNS, OrderBy, Select, SelectItem, TableName};
+use super::expression::Scope;
+use super::function::FunctionCall;
+use super::name::{fold, name_quote};
+use super::statement::{FromItem, MAX_COLUMNS, OrderBy, Output, Select, SelectItem};
 use super::types::{Class, Type};
-use super::value::Value;
-use super::{Error, Result};
+use super::value::SortKey;
+use super::{Error, Field, Result, ResultSet};
 use crate::rows::Row;
 use sqlparser::ast::{Expr, FunctionArgExpr, Ident};
+use std::cmp::Ordering;
+use std::ops::RangeInclusive;
 
-/// The columns of a table or a query, and its rows.
-type Rows = (Vec<Column>, Vec<Row>);
+/// The columns and the rows that a query reads or returns.
+pub(super) struct Relation {
+    pub(super) columns: Vec<Column>,
+    pub(super) rows: Vec<Row>,
+}
+
+impl From<Relation> for ResultSet {
+    fn from(Relation { columns, rows }: Relation) -> ResultSet {
+        let fields = columns.into_iter().map(|column| Field {
+            name: column.name,
+            is_numeric: column.ty.class.is_numeric(),
+            is_nullable: !column.is_required,
+        });
+        ResultSet {
+            fields: fields.collect(),
+            rows,
+        }
+    }
+}
 
 impl Transaction<'_, '_> {
-    pub(super) fn select(&mut self, select: &Select) -> Result<Rows> {
+    /// Returns the result of a query. Rejects one with an unknown table or column.
+    pub(super) fn select(&mut self, select: &Select) -> Result<Relation> {
         let source = match &select.from {
-            None => (Vec::new(), vec![Vec::new()]),
-            Some(FromItem::Series {
-                numbers: range,
-                column: name,
-            }) => {
-                let rows = range
-                    .clone()
-                    .map(|it| self.spend(1).map(|()| vec![Some(it.to_string())]));
-                (
-                    vec![Column::new(name, Type::of(Class::Integer))],
-                    rows.collect::<Result<_>>()?,
-                )
-            }
-            // It has only some of the real columns.
+            // The expressions are evaluated once, as on a row without columns.
+            None => Relation {
+                columns: Vec::new(),
+                rows: vec![Row::new()],
+            },
+            Some(FromItem::Series { numbers, column }) => self.series(numbers.clone(), column)?,
             Some(FromItem::Table(name)) if let Some(view) = self.system_view(name) => {
-                return match self.query(select, view) {
-                    Ok(rows)
-                        if !select
-                            .items
-                            .iter()
-                            .any(|item| matches!(item, SelectItem::Wildcard)) =>
-                    {
-                        Ok(rows)
-                    }
-                    _ => Err(Error::Unsupported(None)),
-                };
+                return self.query_system_view(select, view);
             }
-            Some(FromItem::Table(name)) => self.open(name).map(|it| (it.table.columns, it.rows))?,
+            Some(FromItem::Table(name)) => {
+                let open = self.open(name)?;
+                Relation {
+                    columns: open.table.columns,
+                    rows: open.rows,
+                }
+            }
         };
         self.query(select, source)
     }
 
-    fn system_view(&self, TableName { qualifier, name }: &TableName) -> Option<Rows> {
-        if !self.release.is_postgres()
-            || qualifier
-                .as_ref()
-                .is_some_and(|it| it.value != "pg_catalog")
-        {
-            return None;
+    fn series(&self, numbers: RangeInclusive<u64>, column: &str) -> Result<Relation> {
+        let mut rows = Vec::new();
+        for number in numbers {
+            self.spend(1)?;
+            rows.push(vec![Some(number.to_string())]);
         }
-        let (names, rows): (&[&str], Vec<Vec<&str>>) = match &*name.value {
-            "pg_database" => (
-                &["datname"],
-                self.catalog
-                    .databases
-                    .keys()
-                    .map(|it| vec![&**it])
-                    .collect(),
-            ),
-            "pg_tables" => {
-                let own = self
-                    .catalog
-                    .databases
-                    .get(self.login.database.as_ref()?)?
-                    .keys();
-                let system = include_str!("../postgres/system-tables.txt").split_whitespace();
-                let schema = |it: &str| {
-                    if it.starts_with("pg_") {
-                        "pg_catalog"
-                    } else {
-                        "information_schema"
-                    }
-                };
-                let rows = own
-                    .map(|it| vec!["public", it])
-                    .chain(system.map(|it| vec![schema(it), it]));
-                (&["schemaname", "tablename"], rows.collect())
-            }
-            _ => return None,
-        };
-        let columns = names
-            .iter()
-            .map(|it| Column::new(it, Type::of(Class::Text)));
-        let rows = rows
-            .iter()
-            .map(|row| row.iter().map(|it| Some((*it).into())).collect());
-        Some((columns.collect(), rows.collect()))
+        Ok(Relation {
+            columns: vec![Column::new(column, Type::of(Class::Integer))],
+            rows,
+        })
     }
 
-    fn query(&mut self, select: &Select, (columns, rows): Rows) -> Result<Rows> {
-        let quote = if self.release.is_postgres() { '"' } else { '`' };
-        let mut items = Vec::new();
-        for item in &select.items {
+    /// A view has only some of its real columns, so `*` and any error are unsupported.
+    fn query_system_view(&mut self, select: &Select, view: Relation) -> Result<Relation> {
+        let has_wildcard = select
+            .items
+            .iter()
+            .any(|item| matches!(item, SelectItem::Wildcard));
+        match self.query(select, view) {
+            Ok(result) if !has_wildcard => Ok(result),
+            _ => Err(Error::Unsupported(None)),
+        }
+    }
+
+    /// Applies the clauses other than `FROM` to the rows that it names.
+    fn query(&mut self, select: &Select, mut source: Relation) -> Result<Relation> {
+        let outputs = self.outputs(&select.items, &source.columns)?;
+        let limit = match select.limit {
+            Some(limit) => usize::try_from(limit).unwrap_or(usize::MAX),
+            None => usize::MAX,
+        };
+
+        let matches = self.matches(select.filter.as_deref(), &source.columns, &source.rows)?;
+        let mut matches = matches.into_iter();
+        source.rows.retain(|_| matches.next() == Some(true));
+
+        if let ([output], None) = (&outputs[..], &select.order)
+            && let Some(call) = FunctionCall::of(&output.expression, self.release)
+            && let ("count", [argument]) = (call.name.as_str(), &call.arguments[..])
+        {
+            let mut result = self.count(argument, &output.name, &source)?;
+            result.rows.truncate(limit);
+            return Ok(result);
+        }
+
+        let columns = outputs
+            .iter()
+            .map(|output| self.result_column(output, &source.columns))
+            .collect::<Result<_>>()?;
+        if let Some(order) = &select.order {
+            self.sort(&mut source, order, &outputs)?;
+        }
+        let rows = source.rows.iter().take(limit);
+        let rows = rows
+            .map(|row| self.result_row(&outputs, Scope::new(&source.columns, row)))
+            .collect::<Result<_>>()?;
+        Ok(Relation { columns, rows })
+    }
+
+    /// Returns the columns of the result, with each `*` replaced by those of the source.
+    fn outputs(&self, items: &[SelectItem], columns: &[Column]) -> Result<Vec<Output>> {
+        let quote = name_quote(self.release);
+        let mut outputs = Vec::new();
+        for item in items {
             match item {
-                SelectItem::Output(output) => {
-                    items.push((output.expression.clone(), output.name.clone()))
-                }
-                SelectItem::Wildcard if columns.is_empty() || items.len() > MAX_COLUMNS => {
+                SelectItem::Output(output) => outputs.push(Output::clone(output)),
+                SelectItem::Wildcard if columns.is_empty() || outputs.len() > MAX_COLUMNS => {
                     return Err(Error::unsupported("*"));
                 }
-                SelectItem::Wildcard => items.extend(columns.iter().map(|it| {
-                    (
-                        Expr::Identifier(Ident::with_quote(quote, &it.name)),
-                        it.name.clone(),
-                    )
+                SelectItem::Wildcard => outputs.extend(columns.iter().map(|column| Output {
+                    expression: Expr::Identifier(Ident::with_quote(quote, &column.name)),
+                    name: column.name.clone(),
                 })),
             }
         }
-        let matches = self.matches(select.filter.as_deref(), &columns, &rows)?;
-        let mut rows = Vec::from_iter(
-            rows.into_iter()
-                .zip(matches)
-                .filter_map(|it| it.1.then_some(it.0)),
-        );
-        let limit = select
-            .limit
-            .and_then(|it| it.try_into().ok())
-            .unwrap_or(usize::MAX);
-
-        if let ([(expression, name)], None) = (&items[..], &select.order)
-            && let Some((function, arguments)) = call_of(expression, self.release)
-            && let ("count", [argument]) = (&*function, &arguments[..])
-        {
-            let count = Some(self.count(argument, &columns, &rows)?.to_string());
-            let column = Column {
-                is_required: true,
-                ..Column::new(name, Type::of(Class::Integer))
-            };
-            return Ok((vec![column], vec![vec![count]; limit.min(1)]));
-        }
-
-        let mut fields = Vec::new();
-        for (expression, name) in &items {
-            let value = self.evaluate(expression, Scope::new(&columns, &[]))?;
-            let is_shown = |column: &&Column| match expression {
-                Expr::Identifier(it) => self.is_same_name(&column.name, &it.value),
-                _ => false,
-            };
-            let is_required =
-                value.text.is_some() || columns.iter().filter(is_shown).any(|it| it.is_required);
-            fields.push(Column {
-                is_required,
-                ..Column::new(name, Type::of(value.class))
-            });
-        }
-        if let Some(OrderBy {
-            column: name,
-            is_descending,
-        }) = &select.order
-        {
-            // The name of a result comes before that of a column.
-            let key = match items
-                .iter()
-                .find(|it| self.is_same_name(&it.1, &name.value))
-            {
-                Some((Expr::Identifier(it), _)) => {
-                    &Ident::new(super::name::fold(it, self.release)?)
-                }
-                Some(_) => return Err(Error::unsupported("ORDER BY")),
-                None => name,
-            };
-            let index = self.position(&columns, key, "order clause")?;
-            rows = self.sort(
-                rows,
-                |row| columns[index].value(&row[index]),
-                *is_descending,
-            )?;
-        }
-        let rows = rows.iter().take(limit).map(|row| {
-            items
-                .iter()
-                .map(|it| Ok(self.evaluate(&it.0, Scope::new(&columns, row))?.text))
-                .collect()
-        });
-        Ok((fields, rows.collect::<Result<_>>()?))
+        Ok(outputs)
     }
 
-    /// Returns for each row whether it satisfies the `WHERE` clause.
-    pub(super) fn matches(
-        &mut self,
-        filter: Option<&Expr>,
-        columns: &[Column],
-        rows: &[Row],
-    ) -> Result<Vec<bool>> {
-        self.satisfies(filter, Scope::new(columns, &[]))?;
-        rows.iter()
-            .map(|row| self.satisfies(filter, Scope::new(columns, row)))
-            .collect()
-    }
-
+    /// Returns the one row of `count(*)`, or of a `count` that skips where its argument is `NULL`.
     fn count(
         &mut self,
         argument: &FunctionArgExpr,
-        columns: &[Column],
-        rows: &[Row],
-    ) -> Result<usize> {
+        name: &str,
+        source: &Relation,
+    ) -> Result<Relation> {
         let filter = match argument {
             FunctionArgExpr::Wildcard => None,
-            FunctionArgExpr::Expr(it) => Some(Expr::IsNotNull(it.clone().into())),
+            FunctionArgExpr::Expr(counted) => Some(Expr::IsNotNull(Box::new(counted.clone()))),
             _ => return Err(Error::unsupported("count")),
         };
-        Ok(self
-            .matches(filter.as_ref(), columns, rows)?
-            .into_iter()
-            .filter(|it| *it)
-            .count())
+        let matches = self.matches(filter.as_ref(), &source.columns, &source.rows)?;
+        let count = matches.into_iter().filter(|&is_match| is_match).count();
+
+        let column = Column {
+            is_required: true,
+            ..Column::new(name, Type::of(Class::Integer))
+        };
+        Ok(Relation {
+            columns: vec![column],
+            rows: vec![vec![Some(count.to_string())]],
+        })
     }
 
-    fn sort(
-        &self,
-        rows: Vec<Row>,
-        key: impl Fn(&Row) -> Value,
-        is_descending: bool,
-    ) -> Result<Vec<Row>> {
-        let keyed = rows
-            .into_iter()
-            .map(|row| Ok((key(&row).sort_key(self.release)?, row)));
-        let mut keyed = keyed.collect::<Result<Vec<_>>>()?;
-        keyed.sort_by(|(left, _), (right, _)| {
-            // `NULL` is the largest value in PostgreSQL, and the smallest in MySQL.
-            let [left, right] =
-                [left, right].map(|it| (it.is_none() && self.release.is_postgres(), it));
-            if is_descending {
-                right.cmp(&left)
+    /// Finds the type of an output, and whether it can be `NULL`.
+    fn result_column(&mut self, output: &Output, columns: &[Column]) -> Result<Column> {
+        let value = self.evaluate(&output.expression, Scope::of_nulls(columns))?;
+        let shows_required_column = match &output.expression {
+            Expr::Identifier(ident) => columns
+                .iter()
+                .any(|column| column.is_required && self.is_same_name(&column.name, &ident.value)),
+            _ => false,
+        };
+        Ok(Column {
+            is_required: value.text.is_some() || shows_required_column,
+            ..Column::new(&output.name, Type::of(value.class))
+        })
+    }
+
+    fn result_row(&mut self, outputs: &[Output], scope: Scope<'_>) -> Result<Row> {
+        outputs
+            .iter()
+            .map(|output| Ok(self.evaluate(&output.expression, scope)?.text))
+            .collect()
+    }
+
+    /// Sorts the rows. It is unsupported if their order depends on the collation.
+    fn sort(&self, source: &mut Relation, order: &OrderBy, outputs: &[Output]) -> Result {
+        let index = self.sort_column(&order.column, outputs, &source.columns)?;
+        let mut keyed_rows = Vec::new();
+        for row in source.rows.drain(..) {
+            let key = source.columns[index]
+                .value(&row[index])
+                .sort_key(self.release)?;
+            keyed_rows.push((key, row));
+        }
+
+        keyed_rows.sort_by(|(left, _), (right, _)| {
+            let ascending = self.compare_keys(left, right);
+            if order.is_descending {
+                ascending.reverse()
             } else {
-                left.cmp(&right)
+                ascending
             }
         });
-        for pair in keyed.windows(2) {
-            if let [(Some(left), _), (Some(right), _)] = pair {
+        for neighbors in keyed_rows.windows(2) {
+            if let [(Some(left), _), (Some(right), _)] = neighbors {
                 left.check_order(right)?;
             }
         }
-        Ok(keyed.into_iter().map(|it| it.1).collect())
+
+        source
+            .rows
+            .extend(keyed_rows.into_iter().map(|(_, row)| row));
+        Ok(())
+    }
+
+    /// Returns the index of the source's column that `ORDER BY` names. The name of an output comes
+    /// before that of a column.
+    fn sort_column(&self, name: &Ident, outputs: &[Output], columns: &[Column]) -> Result<usize> {
+        let output = outputs
+            .iter()
+            .find(|output| self.is_same_name(&output.name, &name.value));
+        let name = match output.map(|output| &output.expression) {
+            Some(Expr::Identifier(shown)) => &Ident::new(fold(shown, self.release)?),
+            Some(_) => return Err(Error::unsupported("ORDER BY")),
+            None => name,
+        };
+        self.column_index(columns, name, "order clause")
+    }
+
+    /// `NULL` is the largest value in PostgreSQL, and the smallest in MySQL.
+    fn compare_keys(&self, left: &Option<SortKey>, right: &Option<SortKey>) -> Ordering {
+        match (left, right) {
+            (None, Some(_)) if self.release.is_postgres() => Ordering::Greater,
+            (Some(_), None) if self.release.is_postgres() => Ordering::Less,
+            _ => left.cmp(right),
+        }
     }
 }

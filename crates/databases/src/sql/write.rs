@@ -3,6 +3,7 @@
 use super::catalog::{Column, ColumnDefault, Key, Table};
 use super::execute::{OpenTable, Transaction};
 use super::expression::Scope;
+use super::select::Relation;
 use super::statement::{Assignment, InsertSource, TableName};
 use super::types::Class;
 use super::value::{SortKey, Value};
@@ -212,7 +213,7 @@ impl Transaction<'_, '_> {
     ) -> Result<Vec<usize>> {
         let mut targets = Vec::new();
         for name in names {
-            match self.position(&open.table.columns, name, "field list") {
+            match self.column_index(&open.table.columns, name, "field list") {
                 Ok(index) if targets.contains(&index) => {
                     return Err(Error::unsupported(&name.value));
                 }
@@ -233,7 +234,7 @@ impl Transaction<'_, '_> {
     fn source(&mut self, source: &InsertSource) -> Result<(usize, Vec<Vec<Value>>)> {
         match source {
             InsertSource::Query(select) => {
-                let (columns, rows) = self.select(select)?;
+                let Relation { columns, rows } = self.select(select)?;
                 let typed = |row: &Row| {
                     columns
                         .iter()
@@ -260,7 +261,7 @@ impl Transaction<'_, '_> {
     fn default(&self, column: &Column) -> Result<Value> {
         Ok(match &column.default {
             Some(ColumnDefault::Constant(text)) => Value::new(Class::Unknown, text),
-            Some(ColumnDefault::Now(_)) => self.now(Class::TimestampTz),
+            Some(ColumnDefault::Now(_)) => self.current_timestamp(),
             None if column.is_required && !self.release.is_postgres() => {
                 return Err(Error::mysql(
                     "1364 (HY000)",
