@@ -2,8 +2,7 @@
 
 use crate::exit::{Attempt, Exit};
 use crate::gap::Gap;
-use crate::sql::execute::{Login, Transaction};
-use crate::sql::{self, Rejection};
+use crate::sql::{self, Login, Rejection, Transaction};
 use crate::{ConnectError, Connection, Host, Product, Release, Server};
 use tsunagu_shell::{Call, Files, Line, Prompt, Result, STDERR, Stop};
 

@@ -3,9 +3,8 @@
 use super::print::Listing;
 use crate::release::TEMPLATES;
 use crate::sql::catalog::{Column, ColumnDefault, Key, Table};
-use crate::sql::execute::Transaction;
 use crate::sql::types::Class;
-use crate::sql::{Error, Result, ResultSet};
+use crate::sql::{Error, Result, ResultSet, Transaction};
 
 /// Runs a command such as `dt`. Returns `None` if there are no relations to list.
 pub(super) fn describe(

@@ -3,10 +3,9 @@
 //! Not modeled: `BETWEEN`, `ILIKE`, regular expressions, and escapes in the pattern of `LIKE`.
 
 use super::catalog::Column;
-use super::execute::Transaction;
 use super::expression::Scope;
 use super::value::{Comparison, Value};
-use super::{Error, Result};
+use super::{Error, Result, Transaction};
 use crate::gap::Gap;
 use crate::rows::Row;
 use sqlparser::ast::{BinaryOperator, Expr, InTarget, UnaryOperator};

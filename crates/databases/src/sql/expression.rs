@@ -7,12 +7,11 @@
 //! arithmetic on anything but integers of 32 bits.
 
 use super::catalog::Column;
-use super::execute::Transaction;
 use super::function::{FunctionCall, concatenate};
 use super::name::fold;
 use super::types::Class;
 use super::value::Value;
-use super::{Error, Result, fault};
+use super::{Error, Result, Transaction, fault};
 use crate::gap::Gap;
 use sqlparser::ast::{self, BinaryOperator, CastKind, DataType, Expr, Ident, UnaryOperator};
 use tsunagu_shell::limits;

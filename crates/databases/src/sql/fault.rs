@@ -3,6 +3,8 @@
 //! Source: the messages of PostgreSQL 16 and MySQL 8.4. MariaDB gets the words of MySQL.
 
 use super::Error;
+use super::statement::TableName;
+use tsunagu_shell::Errno;
 
 // The `place` of a value is as MySQL names it, such as `column 'id' at row 1`.
 
@@ -30,4 +32,58 @@ pub(super) fn unknown_column(name: &str, clause: &str) -> Error {
         "1054 (42S22)",
         format!("Unknown column '{name}' in '{clause}'"),
     )
+}
+
+pub(super) fn unknown_database(name: &str) -> Error {
+    Error::postgres(format!("database \"{name}\" does not exist"))
+        .or_mysql("1049 (42000)", format!("Unknown database '{name}'"))
+}
+
+pub(super) fn database_exists(name: &str) -> Error {
+    let mysql = format!("Can't create database '{name}'; database exists");
+    Error::postgres(format!("database \"{name}\" already exists")).or_mysql("1007 (HY000)", mysql)
+}
+
+pub(super) fn no_database_to_drop(name: &str) -> Error {
+    let mysql = format!("Can't drop database '{name}'; database doesn't exist");
+    unknown_database(name).or_mysql("1008 (HY000)", mysql)
+}
+
+pub(super) fn unknown_table(database: &str, table: &TableName) -> Error {
+    let name = &table.name.value;
+    let (schema, start) = match &table.qualifier {
+        Some(qualifier) => ("public.", qualifier.span),
+        None => ("", table.name.span),
+    };
+    Error::postgres(format!("relation \"{schema}{name}\" does not exist"))
+        .or_mysql(
+            "1146 (42S02)",
+            format!("Table '{database}.{name}' doesn't exist"),
+        )
+        .at(start)
+}
+
+pub(super) fn table_exists(name: &str) -> Error {
+    Error::postgres(format!("relation \"{name}\" already exists"))
+        .or_mysql("1050 (42S01)", format!("Table '{name}' already exists"))
+}
+
+pub(super) fn no_table_to_drop(database: &str, name: &str) -> Error {
+    Error::postgres(format!("table \"{name}\" does not exist"))
+        .or_mysql("1051 (42S02)", format!("Unknown table '{database}.{name}'"))
+}
+
+pub(super) fn unknown_account(user: &str, host: &str) -> Error {
+    let mysql = format!("Operation ALTER USER failed for '{user}'@'{host}'");
+    Error::postgres(format!("role \"{user}\" does not exist")).or_mysql("1396 (HY000)", mysql)
+}
+
+/// `file` is relative to the data directory.
+pub(super) fn disk_full(file: &str) -> Error {
+    let errno = Errno::NoSpace;
+    let file_name = file.rsplit('/').next().unwrap_or(file);
+    let table = file_name.trim_end_matches(".ibd");
+    let postgres =
+        format!("could not extend file \"{file}\": {errno}\nHINT:  Check free disk space.");
+    Error::postgres(postgres).or_mysql("1114 (HY000)", format!("The table '{table}' is full"))
 }

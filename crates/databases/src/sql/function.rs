@@ -2,12 +2,11 @@
 //!
 //! Not modeled: all others. `count` is a part of [`select`](super::select).
 
-use super::execute::Transaction;
 use super::expression::Scope;
 use super::name::is_reserved;
 use super::types::Class;
 use super::value::{Value, format_time};
-use super::{Error, Result};
+use super::{Error, Result, Transaction};
 use crate::gap::Gap;
 use crate::{Release, read_text, utc};
 use sqlparser::ast::{self, Expr, FunctionArg, FunctionArgExpr, FunctionArguments};

@@ -4,14 +4,13 @@
 //! columns.
 
 use super::catalog::Column;
-use super::execute::Transaction;
 use super::expression::Scope;
 use super::function::FunctionCall;
 use super::name::{fold, name_quote};
 use super::statement::{FromItem, MAX_COLUMNS, OrderBy, Output, Select, SelectItem};
 use super::types::{Class, Type};
 use super::value::SortKey;
-use super::{Error, Field, Result, ResultSet};
+use super::{Error, Field, Result, ResultSet, Transaction};
 use crate::rows::Row;
 use sqlparser::ast::{Expr, FunctionArgExpr, Ident};
 use std::cmp::Ordering;

@@ -4,8 +4,8 @@
 //!
 //! Not modeled: their columns other than names, and the rest of `pg_catalog`.
 
+use super::Transaction;
 use super::catalog::Column;
-use super::execute::Transaction;
 use super::select::Relation;
 use super::statement::TableName;
 use super::types::{Class, Type};

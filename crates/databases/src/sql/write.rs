@@ -1,10 +1,10 @@
 //! `INSERT`, `UPDATE` and `DELETE`.
 
 use super::catalog::{Column, ColumnDefault, Key, Table};
-use super::execute::{OpenTable, Transaction};
 use super::expression::Scope;
 use super::select::Relation;
 use super::statement::{Assignment, InsertSource, TableName};
+use super::transaction::{OpenTable, Transaction};
 use super::types::Class;
 use super::value::{SortKey, Value};
 use super::{Error, Outcome, Result};
