@@ -11,6 +11,7 @@
 
 pub(crate) mod catalog;
 mod condition;
+mod constraint;
 mod convert;
 pub(crate) mod directory;
 mod error;
@@ -18,6 +19,7 @@ mod execute;
 mod expression;
 mod fault;
 mod function;
+mod insert;
 mod lookup;
 mod name;
 mod outcome;

@@ -34,10 +34,6 @@ pub(crate) struct Rejection {
 }
 
 impl Error {
-    pub(crate) fn new(postgres: impl Display, code: &'static str, mysql: impl Display) -> Error {
-        Error::postgres(postgres).or_mysql(code, mysql)
-    }
-
     /// Creates a rejection in the words of PostgreSQL.
     pub(crate) fn postgres(message: impl Display) -> Error {
         Error::Rejected(Rejection {

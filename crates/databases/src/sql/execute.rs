@@ -18,13 +18,13 @@ impl Transaction<'_, '_> {
                 if_redundant,
             } => self.create_table(&table, columns, if_redundant),
             Statement::DropTable(table, if_redundant) => self.drop_table(&table, if_redundant),
-            Statement::Insert(insert) => self
-                .insert(&insert.table, &insert.columns, &insert.source)
-                .map_err(|error| self.if_strict(error)),
-            Statement::Update(update) => self
-                .update(&update.table, &update.assignments, update.filter.as_deref())
-                .map_err(|error| self.if_strict(error)),
-            Statement::Delete(delete) => self.delete(&delete.table, delete.filter.as_deref()),
+            Statement::Insert(insert) => {
+                self.insert(&insert).map_err(|error| self.if_strict(error))
+            }
+            Statement::Update(update) => {
+                self.update(&update).map_err(|error| self.if_strict(error))
+            }
+            Statement::Delete(delete) => self.delete(&delete),
             Statement::Select(select) => Ok(Outcome::Rows(self.select(&select)?.into())),
             Statement::SetPassword {
                 user,

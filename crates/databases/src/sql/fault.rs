@@ -3,7 +3,10 @@
 //! Source: the messages of PostgreSQL 16 and MySQL 8.4. MariaDB gets the words of MySQL.
 
 use super::Error;
+use super::catalog::{Column, Key};
 use super::statement::TableName;
+use crate::Release;
+use crate::rows::{Row, cells};
 use tsunagu_shell::Errno;
 
 // The `place` of a value is as MySQL names it, such as `column 'id' at row 1`.
@@ -86,4 +89,46 @@ pub(super) fn disk_full(file: &str) -> Error {
     let postgres =
         format!("could not extend file \"{file}\": {errno}\nHINT:  Check free disk space.");
     Error::postgres(postgres).or_mysql("1114 (HY000)", format!("The table '{table}' is full"))
+}
+
+/// The rows of an `INSERT` have a number of `values` that differs from that of its `columns`.
+pub(super) fn wrong_value_count(values: usize, columns: usize) -> Error {
+    let postgres = if values > columns {
+        "INSERT has more expressions than target columns"
+    } else {
+        "INSERT has more target columns than expressions"
+    };
+    Error::postgres(postgres).or_mysql(
+        "1136 (21S01)",
+        "Column count doesn't match value count at row 1",
+    )
+}
+
+pub(super) fn null_value(table: &str, column: &Column, row: &Row) -> Error {
+    let name = &column.name;
+    let postgres = format!(
+        "null value in column \"{name}\" of relation \"{table}\" violates not-null \
+         constraint\nDETAIL:  Failing row contains ({}).",
+        cells(row, "null").join(", ")
+    );
+    Error::postgres(postgres).or_mysql("1048 (23000)", format!("Column '{name}' cannot be null"))
+}
+
+pub(super) fn duplicate_key(table: &str, column: &Column, cell: &str, release: &Release) -> Error {
+    let postgres = format!(
+        "duplicate key value violates unique constraint \"{}\"\n\
+         DETAIL:  Key ({})=({cell}) already exists.",
+        column.constraint(table),
+        column.name
+    );
+    let key = match column.key {
+        Some(Key::Primary) => "PRIMARY",
+        _ => &column.name,
+    };
+    let mysql = if release.is_like_mysql_5() {
+        format!("Duplicate entry '{cell}' for key '{key}'")
+    } else {
+        format!("Duplicate entry '{cell}' for key '{table}.{key}'")
+    };
+    Error::postgres(postgres).or_mysql("1062 (23000)", mysql)
 }

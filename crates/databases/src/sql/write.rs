@@ -1,375 +1,171 @@
-//! `INSERT`, `UPDATE` and `DELETE`.
+//! `UPDATE` and `DELETE`, and the steps that they share with [`INSERT`](super::insert).
+//!
+//! Not modeled: the space that old versions of rows take until PostgreSQL vacuums them.
 
-use super::catalog::{Column, ColumnDefault, Key, Table};
+use super::catalog::Column;
+use super::constraint::UniqueIndex;
 use super::expression::Scope;
-use super::select::Relation;
-use super::statement::{Assignment, InsertSource, TableName};
-use super::transaction::{OpenTable, Transaction};
-use super::types::Class;
-use super::value::{SortKey, Value};
-use super::{Error, Outcome, Result};
-use crate::gap::Gap;
+use super::statement::{Delete, Update};
+use super::transaction::OpenTable;
+use super::value::Value;
+use super::{Error, Outcome, Result, Transaction};
 use crate::rows::Row;
 use sqlparser::ast::{Expr, Ident};
-use std::collections::BTreeSet;
+use tsunagu_shell::limits;
 
-/// The values that are taken, each with the index of its column.
-type Keys = BTreeSet<(usize, SortKey)>;
+/// The index of a column, and the expression that an `UPDATE` assigns to it.
+type Change<'s> = (usize, &'s Expr);
 
 impl Transaction<'_, '_> {
-    pub(super) fn insert(
-        &mut self,
-        name: &TableName,
-        names: &[Ident],
-        source: &InsertSource,
-    ) -> Result<Outcome> {
-        let mut open = self.open(name)?;
-        let columns = open.table.columns.clone();
-        let mut targets = self.targets(&open, names)?;
-        let (width, given) = self.source(source)?;
-        if names.is_empty() {
-            let count = if self.release.is_postgres() {
-                width.min(columns.len())
-            } else {
-                columns.len()
-            };
-            targets.extend(0..count);
-        }
-        if width != targets.len() {
-            let postgres = match width > targets.len() {
-                true => "INSERT has more expressions than target columns",
-                false => "INSERT has more target columns than expressions",
-            };
-            return Err(Error::new(
-                postgres,
-                "1136 (21S01)",
-                "Column count doesn't match value count at row 1",
-            ));
-        }
-        let mut rows = Vec::new();
-        for (number, values) in (1..).zip(&given) {
-            let cells = columns.iter().enumerate().map(|(index, column)| {
-                let value = targets
-                    .iter()
-                    .position(|it| *it == index)
-                    .map(|it| values[it].clone());
-                self.convert(
-                    column,
-                    &value.map_or_else(|| self.default(column), Ok)?,
-                    number,
-                )
-            });
-            rows.push(cells.collect::<Result<Row>>());
-        }
-        let is_query = matches!(source, InsertSource::Query(_));
-        // Only MySQL converts a list one row at a time. How a query fails depends on its plan.
-        if (is_query || self.release.is_postgres())
-            && let Some(Err(error)) = rows.extract_if(.., |it| it.is_err()).next()
-        {
-            return Err(if is_query {
-                error.into_unsupported(self.release)
-            } else {
-                error
-            });
-        }
-        let generated = self.generated_column(&columns, &targets, &rows)?;
-        let (mut keys, start) = (self.all_keys(&open)?, open.table.sequence);
-        for (number, row) in (1_u32..).zip(rows) {
-            let mut row = row?;
-            if !self.release.is_postgres() {
-                check_required(&open, &row, generated)?;
-            }
-            if let Some(index) = generated {
-                // InnoDB reserves a value for each row of a list, and 1, 2, 4, … for a query.
-                let reserved = match (self.release.is_postgres(), is_query) {
-                    (true, _) => number.into(),
-                    (false, false) => given.len() as i64,
-                    (false, true) => (2 << number.ilog2()) - 1,
-                };
-                let id = start
-                    .checked_add(number.into())
-                    .map(|it| Value::new(Class::Integer, it));
-                let id = id.and_then(|it| self.convert(&columns[index], &it, 1).ok());
-                row[index] = id.ok_or_else(|| Error::unsupported("MAXVALUE"))?;
-                self.advance_sequence(&mut open, start.saturating_add(reserved));
-            }
-            self.admit(&open, &row, &mut keys)?;
-            self.count_on_from(&mut open, &row);
-            open.rows.push(row);
-        }
-        self.store(open);
-        let count = given.len();
-        let is_bulk = count > 1 || is_query;
-        let info = is_bulk.then(|| format!("Records: {count}  Duplicates: 0  Warnings: 0"));
-        Ok(Outcome::Done {
-            tag: format!("INSERT 0 {count}"),
-            count,
-            info,
-        })
-    }
+    /// Changes the rows that match. Rejects a value that does not fit its column or a constraint.
+    pub(super) fn update(&mut self, update: &Update) -> Result<Outcome> {
+        let mut open = self.open(&update.table)?;
+        let matches = self.matches(update.filter.as_deref(), &open.table.columns, &open.rows)?;
+        let changes = self.check_assignments(update, &open)?;
+        let mut unique = UniqueIndex::new(&open, self.release)?;
 
-    /// Returns the column with a sequence, if that has to supply the values of some new rows.
-    fn generated_column(
-        &self,
-        columns: &[Column],
-        targets: &[usize],
-        rows: &[Result<Row>],
-    ) -> Result<Option<usize>> {
-        let sequence = columns.iter().position(Column::has_sequence);
-        let Some(index) = sequence.filter(|it| targets.contains(it)) else {
-            return Ok(sequence);
-        };
-        // In MySQL, `NULL` and 0 ask for one too.
-        let asks = |row: &&Row| {
-            !self.release.is_postgres() && matches!(row[index].as_deref(), None | Some("0"))
-        };
-        let (asking, others): (Vec<_>, Vec<_>) = rows.iter().flatten().partition(asks);
-        match (asking.is_empty(), others.is_empty()) {
-            (true, _) => Ok(None),
-            (_, true) => Ok(sequence),
-            _ => Err(Gap::MixedIds.into()),
-        }
-    }
-
-    pub(super) fn update(
-        &mut self,
-        name: &TableName,
-        assignments: &[Assignment],
-        filter: Option<&Expr>,
-    ) -> Result<Outcome> {
-        let mut open = self.open(name)?;
-        let columns = open.table.columns.clone();
-        let matches = self.matches(filter, &columns, &open.rows)?;
-        let targets = self.targets(&open, assignments.iter().map(|it| &it.column))?;
-        for (&index, Assignment { expression, .. }) in targets.iter().zip(assignments) {
-            let value = self.evaluate(expression, Scope::new(&columns, &[]))?;
-            // PostgreSQL converts a constant even if no row matches.
-            if self.release.is_postgres() {
-                self.convert(&columns[index], &value, 1)?;
-            }
-        }
-        let mut keys = self.all_keys(&open)?;
-        let (mut moved, mut matched, mut count) = (Vec::new(), 0, 0);
+        let (mut matched, mut changed) = (0, 0);
+        let mut moved = Vec::new();
         for (old, is_match) in std::mem::take(&mut open.rows).into_iter().zip(matches) {
-            let mut row = old.clone();
-            if is_match {
-                matched += 1;
-                for (&index, Assignment { expression, .. }) in targets.iter().zip(assignments) {
-                    // In MySQL, an assignment sees those before it.
-                    let seen = if self.release.is_postgres() {
-                        &old
-                    } else {
-                        &row
-                    };
-                    let value = self.evaluate(expression, Scope::new(&columns, seen))?;
-                    row[index] = self.convert(&columns[index], &value, matched)?;
-                }
-                for key in self.keys(&open.table, &old)? {
-                    keys.remove(&key);
-                }
-                self.admit(&open, &row, &mut keys)?;
-                if !self.release.is_mysql_before((8, 0)) {
-                    self.count_on_from(&mut open, &row);
-                }
-                count += usize::from(row != old);
+            if !is_match {
+                open.rows.push(old);
+                continue;
             }
+            matched += 1;
+            let new = self.assign(&changes, &open.table.columns, &old, matched)?;
+            unique.remove(&open, &old)?;
+            unique.admit(&open, &new)?;
+            if !self.release.is_mysql_before((8, 0)) {
+                self.count_on_from(&mut open, &new);
+            }
+            changed += usize::from(new != old);
+
             // PostgreSQL writes the new version of a row after the others.
-            if is_match && self.release.is_postgres() {
-                moved.push(row)
+            if self.release.is_postgres() {
+                moved.push(new);
             } else {
-                open.rows.push(row)
+                open.rows.push(new);
             }
         }
         open.rows.extend(moved);
         self.store(open);
-        let info = Some(format!(
-            "Rows matched: {matched}  Changed: {count}  Warnings: 0"
-        ));
+
         Ok(Outcome::Done {
             tag: format!("UPDATE {matched}"),
-            count,
-            info,
+            count: changed,
+            info: Some(format!(
+                "Rows matched: {matched}  Changed: {changed}  Warnings: 0"
+            )),
         })
     }
 
-    pub(super) fn delete(&mut self, name: &TableName, filter: Option<&Expr>) -> Result<Outcome> {
-        let mut open = self.open(name)?;
-        let mut matches = self
-            .matches(filter, &open.table.columns, &open.rows)?
-            .into_iter();
-        let count = open
-            .rows
-            .extract_if(.., |_| matches.next() == Some(true))
-            .count();
+    pub(super) fn delete(&mut self, delete: &Delete) -> Result<Outcome> {
+        let mut open = self.open(&delete.table)?;
+        let matches = self.matches(delete.filter.as_deref(), &open.table.columns, &open.rows)?;
+
+        let count = matches.iter().filter(|&&is_match| is_match).count();
+        let mut matches = matches.into_iter();
+        open.rows.retain(|_| matches.next() == Some(false));
         self.store(open);
         Ok(Outcome::done(format!("DELETE {count}"), count))
     }
 
-    /// Returns the indexes of the columns that a statement writes.
-    fn targets<'n>(
+    /// Returns the indexes of the columns that a statement writes. Rejects an unknown one. One that
+    /// is named twice is unsupported.
+    pub(super) fn targets<'n>(
         &self,
         open: &OpenTable,
         names: impl IntoIterator<Item = &'n Ident>,
     ) -> Result<Vec<usize>> {
         let mut targets = Vec::new();
         for name in names {
-            match self.column_index(&open.table.columns, name, "field list") {
-                Ok(index) if targets.contains(&index) => {
-                    return Err(Error::unsupported(&name.value));
-                }
+            let index = match self.column_index(&open.table.columns, name, "field list") {
+                Ok(index) => index,
                 Err(_) if self.release.is_postgres() => {
-                    let message = format!(
-                        "column \"{}\" of relation \"{}\" does not exist",
-                        name.value, open.name
-                    );
+                    let (column, table) = (&name.value, &open.name);
+                    let message =
+                        format!("column \"{column}\" of relation \"{table}\" does not exist");
                     return Err(Error::postgres(message).at(name.span));
                 }
-                index => targets.push(index?),
+                Err(error) => return Err(error),
+            };
+            if targets.contains(&index) {
+                return Err(Error::unsupported(&name.value));
             }
+            targets.push(index);
         }
         Ok(targets)
     }
 
-    /// Returns the number of columns, and the rows.
-    fn source(&mut self, source: &InsertSource) -> Result<(usize, Vec<Vec<Value>>)> {
-        match source {
-            InsertSource::Query(select) => {
-                let Relation { columns, rows } = self.select(select)?;
-                let typed = |row: &Row| {
-                    columns
-                        .iter()
-                        .zip(row)
-                        .map(|(column, it)| column.value(it))
-                        .collect()
-                };
-                Ok((columns.len(), rows.iter().map(typed).collect()))
-            }
-            InsertSource::Values(rows) if rows.iter().any(|it| it.len() != rows[0].len()) => {
-                Err(Error::unsupported("VALUES"))
-            }
-            InsertSource::Values(rows) => {
-                let values = rows.iter().map(|row| {
-                    row.iter()
-                        .map(|it| self.evaluate(it, Scope::new(&[], &[])))
-                        .collect()
-                });
-                Ok((rows[0].len(), values.collect::<Result<_>>()?))
-            }
-        }
-    }
-
-    fn default(&self, column: &Column) -> Result<Value> {
-        Ok(match &column.default {
-            Some(ColumnDefault::Constant(text)) => Value::new(Class::Unknown, text),
-            Some(ColumnDefault::Now(_)) => self.current_timestamp(),
-            None if column.is_required && !self.release.is_postgres() => {
-                return Err(Error::mysql(
-                    "1364 (HY000)",
-                    format!("Field '{}' doesn't have a default value", column.name),
-                ));
-            }
-            _ => column.value(&None),
-        })
-    }
-
-    fn convert(&self, column: &Column, value: &Value, row: usize) -> Result<Option<String>> {
-        let place = format!("column '{}' at row {row}", column.name);
+    /// Converts a value for a column. MySQL's errors name the `row_number`, which counts from 1.
+    pub(super) fn cell(
+        &self,
+        column: &Column,
+        value: &Value,
+        row_number: usize,
+    ) -> Result<Option<String>> {
+        let place = format!("column '{}' at row {row_number}", column.name);
         let cell = column.ty.convert(value, &place, self.release)?;
-        self.spend(
-            1 + cell.as_ref().map_or(0, String::len) as u64 / tsunagu_shell::limits::BYTES_PER_STEP,
-        )?;
+        let bytes = cell.as_ref().map_or(0, String::len);
+        self.spend(1 + bytes as u64 / limits::BYTES_PER_STEP)?;
         Ok(cell)
     }
 
-    fn keys(&self, table: &Table, row: &Row) -> Result<Vec<(usize, SortKey)>> {
-        let mut keys = Vec::new();
-        let columns = &table.columns;
-        for index in table.key_columns(self.release) {
-            keys.extend(
-                columns[index]
-                    .value(&row[index])
-                    .sort_key(self.release)?
-                    .map(|it| (index, it)),
-            );
-        }
-        Ok(keys)
-    }
-
-    fn all_keys(&self, open: &OpenTable) -> Result<Keys> {
-        let mut keys = Keys::new();
-        for row in &open.rows {
-            keys.extend(self.keys(&open.table, row)?);
-        }
-        Ok(keys)
-    }
-
-    /// Checks the constraints of a new or changed row, and takes its keys.
-    fn admit(&self, open: &OpenTable, row: &Row, keys: &mut Keys) -> Result {
-        check_required(open, row, None)?;
-        let (columns, table) = (&open.table.columns, &open.name);
-        for (index, key) in self.keys(&open.table, row)? {
-            if !keys.insert((index, key)) {
-                return Err(self.duplicate(
-                    table,
-                    &columns[index],
-                    row[index].as_deref().unwrap_or_default(),
-                ));
-            }
-        }
-        Ok(())
-    }
-
-    /// Lets MySQL go on counting after the ID in a row.
-    fn count_on_from(&mut self, open: &mut OpenTable, row: &Row) {
-        let index = open.table.sequence_column();
-        if let Some(id) = index.and_then(|it| row[it].as_ref()?.parse().ok())
-            && !self.release.is_postgres()
+    /// Lets MySQL go on counting after the ID in a row. A sequence of PostgreSQL ignores the rows.
+    pub(super) fn count_on_from(&mut self, open: &mut OpenTable, row: &Row) {
+        if !self.release.is_postgres()
+            && let Some(index) = open.table.sequence_column()
+            && let Some(cell) = &row[index]
+            && let Ok(id) = cell.parse()
         {
             self.advance_sequence(open, id);
         }
     }
 
-    fn duplicate(&self, table: &str, column: &Column, value: &str) -> Error {
-        let postgres = format!(
-            "duplicate key value violates unique constraint \"{}\"\n\
-             DETAIL:  Key ({})=({value}) already exists.",
-            column.constraint(table),
-            column.name
-        );
-        let key = if column.key == Some(Key::Primary) {
-            "PRIMARY"
-        } else {
-            &column.name
-        };
-        let key = if self.release.is_like_mysql_5() {
-            key
-        } else {
-            &format!("{table}.{key}")
-        };
-        Error::new(
-            postgres,
-            "1062 (23000)",
-            format!("Duplicate entry '{value}' for key '{key}'"),
-        )
-    }
-}
+    /// Returns the assignments of an `UPDATE`, and finds the errors that need no matching row.
+    fn check_assignments<'s>(
+        &mut self,
+        update: &'s Update,
+        open: &OpenTable,
+    ) -> Result<Vec<Change<'s>>> {
+        let columns = &open.table.columns;
+        let names = update
+            .assignments
+            .iter()
+            .map(|assignment| &assignment.column);
+        let targets = self.targets(open, names)?;
 
-/// Fails if a row has `NULL` in a required column, other than one whose value is yet to be generated.
-fn check_required(open: &OpenTable, row: &Row, generated: Option<usize>) -> Result {
-    let mut columns = open.table.columns.iter().enumerate();
-    let Some((_, Column { name, .. })) = columns
-        .find(|&(index, it)| it.is_required && row[index].is_none() && generated != Some(index))
-    else {
-        return Ok(());
-    };
-    let (table, row) = (&open.name, crate::rows::cells(row, "null").join(", "));
-    let postgres = format!(
-        "null value in column \"{name}\" of relation \"{table}\" violates not-null \
-         constraint\nDETAIL:  Failing row contains ({row})."
-    );
-    Err(Error::new(
-        postgres,
-        "1048 (23000)",
-        format!("Column '{name}' cannot be null"),
-    ))
+        let mut changes = Vec::new();
+        for (index, assignment) in targets.into_iter().zip(&update.assignments) {
+            let value = self.evaluate(&assignment.expression, Scope::of_nulls(columns))?;
+            // PostgreSQL converts a constant even if no row matches.
+            if self.release.is_postgres() {
+                self.cell(&columns[index], &value, 1)?;
+            }
+            changes.push((index, &assignment.expression));
+        }
+        Ok(changes)
+    }
+
+    /// Returns the new version of a row.
+    fn assign(
+        &mut self,
+        changes: &[Change<'_>],
+        columns: &[Column],
+        old: &Row,
+        row_number: usize,
+    ) -> Result<Row> {
+        let mut new = old.clone();
+        for &(index, expression) in changes {
+            // In MySQL, an assignment sees those before it.
+            let seen = if self.release.is_postgres() {
+                old
+            } else {
+                &new
+            };
+            let value = self.evaluate(expression, Scope::new(columns, seen))?;
+            new[index] = self.cell(&columns[index], &value, row_number)?;
+        }
+        Ok(new)
+    }
 }
