@@ -1,76 +1,63 @@
 //! What the clients share: the loop over their input, and requests to a server.
+//!
+//! Not modeled: the wire protocols, TLS, and connecting again after a server is gone. A request is
+//! a function that the [`Host`] runs on the server and its files.
 
 use crate::exit::{Attempt, Exit};
 use crate::gap::Gap;
-use crate::sql::{self, Login, Rejection, Transaction};
 use crate::{ConnectError, Connection, Host, Product, Release, Server};
 use tsunagu_shell::{Call, Files, Line, Prompt, Result, STDERR, Stop};
 
-/// A program that sends commands to a server.
+/// Ends a client without an error.
+pub(crate) const QUIT: Exit = Exit::Code(0, String::new());
+
+/// A program that sends commands to a server. Its value is all that it keeps between calls.
 pub(crate) trait Client: Clone + 'static {
     /// Connects. Returns `None` if the arguments had the commands, and those have run.
     fn start(call: &mut Call<'_>, host: &mut impl Host) -> Attempt<Option<Self>>;
 
+    /// Returns what it shows while it waits for a line from a terminal.
     fn prompt(&self) -> Prompt;
 
     /// Takes a line of the standard input.
     fn feed(&mut self, call: &mut Call<'_>, host: &mut impl Host, line: &Line) -> Attempt;
 }
 
-/// Ends a client without an error.
-pub(crate) const QUIT: Exit = Exit::Code(0, String::new());
-
-pub(crate) fn run<C: Client>(call: &mut Call<'_>, host: &mut impl Host) -> Result {
-    converse::<C>(call, host).or_else(|exit| exit.report(call))
+/// Why a client has not got what it asked for.
+pub(crate) enum Failure<R> {
+    /// A real client would be refused too. It reports that in its own words, and may go on.
+    Refused(R),
+    /// The client ends, waits for input, or has met something that is not simulated.
+    Exit(Exit),
 }
 
-fn converse<C: Client>(call: &mut Call<'_>, host: &mut impl Host) -> Attempt {
-    let Some(mut client) = call
-        .recall::<C>()
-        .map_or_else(|| C::start(call, host), |it| Ok(Some(it)))?
-    else {
-        return Ok(());
-    };
-    loop {
-        let line = call
-            .read_line(client.prompt())
-            .inspect_err(|_| call.remember(client.clone()))?;
-        client.feed(call, host, &line)?;
-        call.check_limits()?;
-        if line == Line::End {
-            return Err(QUIT);
+impl<R> Failure<R> {
+    /// Returns the refusal for the client to report, and passes an exit on.
+    pub(crate) fn into_refusal(self) -> Attempt<R> {
+        match self {
+            Failure::Refused(refusal) => Ok(refusal),
+            Failure::Exit(exit) => Err(exit),
+        }
+    }
+
+    pub(crate) fn map_refusal<S>(self, convert: impl FnOnce(R) -> S) -> Failure<S> {
+        match self {
+            Failure::Refused(refusal) => Failure::Refused(convert(refusal)),
+            Failure::Exit(exit) => Failure::Exit(exit),
         }
     }
 }
 
-/// Asks for a password. While it waits, the client is started again for each new input.
-pub(crate) fn read_password(call: &mut Call<'_>, prompt: &str) -> Attempt<String> {
-    // The real clients ask at the terminal even if their input is redirected.
-    if call.is_terminal && !call.input.is_terminal {
-        return Err(Gap::PasswordPrompt.into());
-    }
-    let line = call.read_line(Prompt {
-        text: prompt.into(),
-        is_continuation: true,
-    })?;
-    if !call.input.is_terminal {
-        call.write(STDERR, format!("{prompt} \n"));
-    }
-    match line {
-        Line::Text(text) => Ok(text.trim_end_matches('\n').into()),
-        Line::End => Ok(String::new()),
-        Line::Interrupt => Err(Exit::Code(130, String::new())),
+impl<R> From<Exit> for Failure<R> {
+    fn from(exit: Exit) -> Failure<R> {
+        Failure::Exit(exit)
     }
 }
 
-/// Parses the value of an option that is a port.
-pub(crate) fn port(text: Option<&str>, default: u16) -> Result<u16> {
-    text.map_or(Ok(default), |it| {
-        it.parse()
-            .ok()
-            .filter(|it| *it > 0)
-            .ok_or_else(|| Stop::unsupported(format!("--port={it}")))
-    })
+impl<R> From<Stop> for Failure<R> {
+    fn from(stop: Stop) -> Failure<R> {
+        Failure::Exit(stop.into())
+    }
 }
 
 /// Where a client looks for its server.
@@ -81,39 +68,54 @@ pub(crate) struct Target {
     pub(crate) port: u16,
 }
 
+/// A server that a client has reached.
+pub(crate) struct Peer {
+    pub(crate) connection: Connection,
+    pub(crate) release: Release,
+}
+
 impl Target {
-    /// Connects to a server that speaks the protocol of one of these products.
+    /// Connects to a server that speaks the protocol of one of these products. It is not simulated
+    /// what the port of another product would answer.
     pub(crate) fn connect(
         &self,
         host: &mut impl Host,
         products: &[Product],
-    ) -> Result<std::result::Result<(Connection, Release), ConnectError>> {
-        let connection = match host.connect(self.host.as_deref(), self.port)? {
-            Ok(connection) => connection,
-            Err(error) => return Ok(Err(error)),
+    ) -> std::result::Result<Peer, Failure<ConnectError>> {
+        let connection = host
+            .connect(self.host.as_deref(), self.port)?
+            .map_err(Failure::Refused)?;
+        let refused = || Failure::Refused(ConnectError::Refused(connection.address.clone()));
+        let served = host.serve(&connection, |server, _| {
+            (server.release().clone(), server.port)
+        });
+        let Some((release, port)) = served else {
+            return Err(refused());
         };
-        Ok(
-            match host.serve(&connection, |it, _| (it.release().clone(), it.port)) {
-                // The name of PostgreSQL's socket has the port.
-                Some((release, port))
-                    if self.host.is_none() && release.is_postgres() && port != self.port =>
-                {
-                    Err(ConnectError::Refused(connection.address))
-                }
-                Some((release, _)) if products.contains(&release.product) => {
-                    Ok((connection, release))
-                }
-                Some(_) if self.host.is_some() => {
-                    return Err(Gap::OtherProtocol.into());
-                }
-                _ => Err(ConnectError::Refused(connection.address)),
-            },
-        )
+
+        let is_expected = products.contains(&release.product);
+        if self.host.is_none() {
+            // Each product has a socket of its own, and the name of PostgreSQL's has the port.
+            if !is_expected || (release.is_postgres() && port != self.port) {
+                return Err(refused());
+            }
+        } else if !is_expected {
+            return Err(Failure::Exit(Gap::OtherProtocol.into()));
+        }
+        Ok(Peer {
+            connection,
+            release,
+        })
     }
 }
 
-/// Runs an action on a server, whose work counts as the client's. `lost` is the error if the server
-/// is gone. The real clients would then try to connect again.
+/// Runs a client until it ends, or has to wait for input. The next call then continues it.
+pub(crate) fn run<C: Client>(call: &mut Call<'_>, host: &mut impl Host) -> Result {
+    converse::<C>(call, host).or_else(|exit| exit.report(call))
+}
+
+/// Runs an action on a server, whose work counts as the client's. `lost` is how the client ends if
+/// the server is gone.
 pub(crate) fn request<T>(
     call: &mut Call<'_>,
     host: &mut impl Host,
@@ -121,63 +123,70 @@ pub(crate) fn request<T>(
     lost: Exit,
     action: impl FnOnce(&mut Server, &mut Files<'_>) -> T,
 ) -> Attempt<T> {
-    const STEPS: u64 = 20;
+    const STEPS_PER_REQUEST: u64 = 20;
     let served = host.serve(connection, |server, files| {
         (action(server, files), files.steps())
     });
-    let (result, steps) = served.ok_or(lost)?;
-    call.steps += STEPS + steps;
+    let (answer, steps) = served.ok_or(lost)?;
+    call.steps += STEPS_PER_REQUEST + steps;
     call.check_limits()?;
-    Ok(result)
+    Ok(answer)
 }
 
-/// A connection to a SQL server.
-#[derive(Clone)]
-pub(crate) struct Session {
-    pub(crate) connection: Connection,
-    pub(crate) release: Release,
-    pub(crate) login: Login,
-}
-
-impl Session {
-    /// Creates one that has not logged in yet.
-    pub(crate) fn new(call: &Call<'_>, (connection, release): (Connection, Release)) -> Session {
-        let generator = fastrand::Rng::with_seed(call.environment.seed);
-        Session {
-            connection,
-            release,
-            login: Login {
-                account: Default::default(),
-                database: None,
-                generator,
-            },
-        }
+/// Asks for a password. While it waits, the client is started again for each new input.
+pub(crate) fn read_password(call: &mut Call<'_>, prompt: &str) -> Attempt<String> {
+    const INTERRUPTED: u8 = 130;
+    // The real clients ask at the terminal even if their input is redirected.
+    if call.is_terminal && !call.input.is_terminal {
+        return Err(Gap::PasswordPrompt.into());
     }
 
-    /// Runs an action in a transaction. `subject` names it, if it is not simulated.
-    pub(crate) fn transact<T>(
-        &mut self,
-        call: &mut Call<'_>,
-        host: &mut impl Host,
-        subject: &str,
-        action: impl FnOnce(Transaction<'_, '_>) -> sql::Result<T>,
-    ) -> Attempt<std::result::Result<T, Rejection>> {
-        let lost = match self.release.is_postgres() {
-            true => Exit::Code(2, "server closed the connection unexpectedly".into()),
-            false => {
-                Exit::failed("ERROR 2013 (HY000): Lost connection to MySQL server during query")
+    let line = call.read_line(Prompt {
+        text: prompt.into(),
+        is_continuation: true,
+    })?;
+    if !call.input.is_terminal {
+        call.write(STDERR, format!("{prompt} \n"));
+    }
+    match line {
+        Line::Text(text) => Ok(text.trim_end_matches('\n').into()),
+        Line::End => Ok(String::new()),
+        Line::Interrupt => Err(Exit::Code(INTERRUPTED, String::new())),
+    }
+}
+
+/// Parses the value of an option that is a port. Anything but 1 to 65535 is unsupported.
+pub(crate) fn parse_port(text: Option<&str>, default: u16) -> Result<u16> {
+    let Some(text) = text else {
+        return Ok(default);
+    };
+    match text.parse() {
+        Ok(port @ 1..) => Ok(port),
+        _ => Err(Stop::unsupported(format!("--port={text}"))),
+    }
+}
+
+fn converse<C: Client>(call: &mut Call<'_>, host: &mut impl Host) -> Attempt {
+    let client = match call.recall::<C>() {
+        Some(waiting) => Some(waiting),
+        None => C::start(call, host)?,
+    };
+    let Some(mut client) = client else {
+        return Ok(());
+    };
+
+    loop {
+        let line = match call.read_line(client.prompt()) {
+            Ok(line) => line,
+            Err(wait) => {
+                call.remember(client);
+                return Err(wait.into());
             }
         };
-        let result = request(call, host, &self.connection, lost, |server, files| {
-            action(Transaction::begin(
-                &server.directory,
-                &mut self.login,
-                files,
-            )?)
-        })?;
-        match result {
-            Ok(value) => Ok(Ok(value)),
-            Err(error) => Ok(Err(error.into_rejection(subject)?)),
+        client.feed(call, host, &line)?;
+        call.check_limits()?;
+        if line == Line::End {
+            return Err(QUIT);
         }
     }
 }

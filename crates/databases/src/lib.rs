@@ -20,6 +20,7 @@ mod redis;
 mod release;
 mod rows;
 mod server;
+mod session;
 mod sql;
 mod startup;
 mod text;

@@ -3,11 +3,14 @@
 //! Source: the messages of MySQL 5.7 and 8.4, and `docker-entrypoint.sh` in docker-library/mysql
 //! and MariaDB/mariadb-docker. MariaDB gets MySQL's words for most errors.
 
+mod login;
 mod monitor;
+mod mysqladmin;
 
-pub(crate) use monitor::{Monitor, admin};
+pub(crate) use monitor::Monitor;
+pub(crate) use mysqladmin::admin;
 
-use crate::client::port;
+use crate::client::parse_port;
 use crate::exit::{Attempt, Exit};
 use crate::gap::Gap;
 use crate::server::Phase;
@@ -111,7 +114,7 @@ fn read_options(files: &Files<'_>, release: &Release, arguments: &[String]) -> A
 
 fn configure(call: &Call<'_>, release: Release, options: &Options) -> Attempt<Server> {
     let option = |name| values(options, name).last();
-    let port = port(
+    let port = parse_port(
         option("port").or(call.environment.exported("MYSQL_TCP_PORT")),
         PORT,
     )?;

@@ -3,12 +3,15 @@
 //! Source: the messages of PostgreSQL 16, and `docker-entrypoint.sh` in docker-library/postgres.
 
 mod describe;
+mod libpq;
+mod pg_isready;
 mod print;
 mod psql;
 
-pub(crate) use psql::{Psql, is_ready};
+pub(crate) use pg_isready::is_ready;
+pub(crate) use psql::Psql;
 
-use crate::client::port;
+use crate::client::parse_port;
 use crate::exit::{Attempt, Exit};
 use crate::gap::Gap;
 use crate::release::TEMPLATES;
@@ -53,7 +56,7 @@ fn configure(call: &Call<'_>, release: Release, arguments: &[String]) -> Attempt
         call,
         release,
         directory,
-        port(option('p', "PGPORT"), PORT)?,
+        parse_port(option('p', "PGPORT"), PORT)?,
     ))
 }
 
@@ -136,7 +139,7 @@ pub(crate) fn initialize(
     ));
     call.environment.export("POSTGRES_USER", &user);
     call.environment.export("POSTGRES_DB", &database);
-    server.port = port(call.environment.exported("PGPORT"), PORT)?;
+    server.port = parse_port(call.environment.exported("PGPORT"), PORT)?;
     Ok(Some(Initialized {
         server,
         client: r#"PGHOST= psql -v ON_ERROR_STOP=1 -U "$POSTGRES_USER" -d "$POSTGRES_DB" -f "$f""#

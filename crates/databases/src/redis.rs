@@ -33,7 +33,7 @@ pub(crate) fn start(
     release: Release,
 ) -> Attempt<Server> {
     let settings = Settings::read(call, &host.files(call.environment), &release)?;
-    let port = crate::client::port(Some(settings.get("port")), PORT)?;
+    let port = crate::client::parse_port(Some(settings.get("port")), PORT)?;
     let mut server = Server::new(call, release.clone(), settings.get("dir"), port);
     let appends = settings.is_on("appendonly");
     server.redis = Memory {

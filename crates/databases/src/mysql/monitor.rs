@@ -1,144 +1,16 @@
-//! `mysql` and `mysqladmin`, which MariaDB calls `mariadb` and `mariadb-admin`.
+//! `mysql`, which MariaDB calls `mariadb`.
 
-use super::{PORT, SOCKETS, option_lines};
-use crate::client::{Client, QUIT, Session, Target, port, read_password};
+use super::login::{CONNECTION_OPTIONS, LoginError, log_in};
+use crate::Host;
+use crate::client::{Client, QUIT};
 use crate::exit::{Attempt, Exit};
 use crate::rows::cells;
+use crate::session::Session;
 use crate::sql::script::Buffer;
-use crate::sql::{Error, Outcome, Rejection, ResultSet, count_rows};
+use crate::sql::{Outcome, Rejection, ResultSet, count_rows};
 use crate::text::{align_left, align_right, width};
-use crate::{ConnectError, Host, Product, variable};
 use std::rc::Rc;
-use tsunagu_shell::{Call, Line, Options, Prompt, Result, STDERR, md5};
-
-const CONNECTION_OPTIONS: &str = "host=h port=P silent=s user=u password=p connect-timeout=T";
-
-/// The error number with its SQLSTATE, and the message.
-type Failure = (&'static str, String);
-
-fn target(call: &Call<'_>, options: &Options) -> Result<Target> {
-    let option = |letter, name| options.value(letter).or(call.environment.exported(name));
-    let host = option('h', "MYSQL_HOST").filter(|it| !["", "localhost"].contains(it));
-    Ok(Target {
-        host: host.map(Into::into),
-        port: port(option('P', "MYSQL_TCP_PORT"), PORT)?,
-    })
-}
-
-fn password(call: &mut Call<'_>, host: &impl Host, options: &Options) -> Attempt<String> {
-    Ok(match options.value('p') {
-        None => variable(call, "MYSQL_PWD").unwrap_or_default(),
-        Some("") if call.arguments.iter().all(|it| it != "--password=") => {
-            read_password(call, "Enter password:")?
-        }
-        Some(password) => {
-            if call.name.starts_with("mysql") && host.release().is_none_or(|it| !it.is_mariadb()) {
-                let warning = "Using a password on the command line interface can be insecure.";
-                call.write(STDERR, format!("{}: [Warning] {warning}\n", call.name));
-            }
-            password.into()
-        }
-    })
-}
-
-fn log_in(
-    call: &mut Call<'_>,
-    host: &mut impl Host,
-    options: &Options,
-    database: Option<&str>,
-) -> Attempt<std::result::Result<Session, Failure>> {
-    let files = host.files(call.environment);
-    let defaults = option_lines(
-        &files,
-        &variable(call, "HOME").unwrap_or_default(),
-        "client mysql",
-    )?;
-    if let Some(line) = defaults
-        .iter()
-        .find(|it| !it.starts_with("default-character-set"))
-    {
-        return Err(Exit::unsupported(format!("my.cnf: {line}")));
-    }
-    let own_name = files
-        .account_name("/etc/passwd", call.environment.user.uid)
-        .unwrap_or("UNKNOWN_USER".into());
-    let user = options.value('u').unwrap_or(&own_name);
-    let (target, password) = (target(call, options)?, password(call, host, options)?);
-    let mut session = match target.connect(host, &[Product::MySql, Product::MariaDb])? {
-        Ok(connected) => Session::new(call, connected),
-        Err(error) => return Ok(Err(unreachable(&target, &error))),
-    };
-    let source = if target.host.is_some() {
-        &session.connection.source.clone()
-    } else {
-        "localhost"
-    };
-    let result = session.transact(call, host, call.name, |mut it| {
-        let mut accounts = it.catalog.accounts.iter();
-        let account = accounts.find(|it| it.user == user && [source, "%"].contains(&&*it.host));
-        it.login.account = account
-            .filter(|it| it.password == md5(&password))
-            .cloned()
-            .ok_or_else(|| {
-                let used = if password.is_empty() { "NO" } else { "YES" };
-                Error::mysql(
-                    "1045 (28000)",
-                    format!("Access denied for user '{user}'@'{source}' (using password: {used})"),
-                )
-            })?;
-        database
-            .filter(|it| !it.is_empty())
-            .map_or(Ok(()), |name| it.enter(name))
-    })?;
-    Ok(result.map(|()| session).map_err(|it| (it.code, it.mysql)))
-}
-
-fn unreachable(Target { host, port }: &Target, error: &ConnectError) -> Failure {
-    let Some(host) = host else {
-        let message = format!(
-            "Can't connect to local MySQL server through socket '{SOCKETS}/mysqld.sock' (2)"
-        );
-        return ("2002 (HY000)", message);
-    };
-    let errno = match error {
-        ConnectError::UnknownHost => {
-            return (
-                "2005 (HY000)",
-                format!("Unknown MySQL server host '{host}' (-2)"),
-            );
-        }
-        ConnectError::Refused(_) => 111,
-        ConnectError::TimedOut(_) => 110,
-    };
-    (
-        "2003 (HY000)",
-        format!("Can't connect to MySQL server on '{host}:{port}' ({errno})"),
-    )
-}
-
-/// `mysqladmin ping`, which succeeds if the server answers, even with a refusal.
-pub(crate) fn admin(call: &mut Call<'_>, host: &mut impl Host) -> Result {
-    let options = call.options(&format!("sP:T:h:p::u: {CONNECTION_OPTIONS}"))?;
-    if options.operands != ["ping"] {
-        return Exit::unsupported(format!("{} {}", call.name, options.operands.join(" ")))
-            .report(call);
-    }
-    match log_in(call, host, &options, None) {
-        Ok(Ok(_)) => call.print("mysqld is alive"),
-        Ok(Err((code, message))) => {
-            let server = target(call, &options)?.host.unwrap_or("localhost".into());
-            if !options.has('s') {
-                call.complain(format!(
-                    "connect to server at '{server}' failed\nerror: '{message}'"
-                ));
-            }
-            // The errors of the client itself are numbered from 2000.
-            call.status = code.starts_with('2').into();
-        }
-        Err(exit) => return exit.report(call),
-    }
-    Ok(())
-}
+use tsunagu_shell::{Call, Line, Options, Prompt, Result};
 
 #[derive(Clone)]
 pub(crate) struct Monitor {
@@ -166,12 +38,17 @@ impl Client for Monitor {
             .first()
             .map(|it| &**it)
             .or(options.value('D'));
-        let session = log_in(call, host, &options, database)?;
+        let session = match log_in(call, host, &options, database.unwrap_or_default()) {
+            Ok(session) => session,
+            Err(failure) => {
+                let LoginError { code, message } = failure.into_refusal()?;
+                return Err(Exit::failed(format!("ERROR {code}: {message}")));
+            }
+        };
         let is_for_people =
             call.input.is_terminal && call.is_terminal && !options.has('B') && !options.has('s');
         let mut monitor = Monitor {
-            session: session
-                .map_err(|(code, message)| Exit::failed(format!("ERROR {code}: {message}")))?,
+            session,
             options: options.clone(),
             buffer: Buffer::new(true),
             is_interactive: is_for_people && !options.has('e'),
@@ -288,19 +165,21 @@ impl Monitor {
             ("use", [name]) => {
                 let entered = self.session.transact(call, host, &text, |mut it| {
                     it.enter(name.trim_matches(['`', '\'', '"']))
-                })?;
-                entered.map(|()| "Database changed".into())
+                });
+                match entered {
+                    Ok(()) => Ok("Database changed".into()),
+                    Err(failure) => Err(failure.into_refusal()?),
+                }
             }
             _ => {
-                let mut outcomes = Vec::new();
-                let result = self
-                    .session
-                    .transact(call, host, &text, |it| it.run(&text, &mut outcomes))?;
-                let outcome = outcomes.pop();
+                let mut response = self.session.run(call, host, &text)?;
+                let outcome = response.outcomes.pop();
                 if let Some(Outcome::Rows(rows)) = &outcome {
                     self.show(call, rows, is_vertical)?;
                 }
-                result.map(|()| outcome.map(summary).unwrap_or_default())
+                response
+                    .rejection
+                    .map_or(Ok(outcome.map(summary).unwrap_or_default()), Err)
             }
         };
         match summary {

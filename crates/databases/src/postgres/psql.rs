@@ -1,192 +1,17 @@
-//! `psql` and `pg_isready`.
+//! `psql`.
 
 use super::describe::describe;
+use super::libpq::{CONNECTION_OPTIONS, LoginMessage, MissingPassword, Parameters};
 use super::print::{self, Listing};
-use super::{PORT, SOCKETS};
-use crate::client::{Client, QUIT, Session, Target, port, read_password};
+use crate::client::{Client, QUIT, read_password};
 use crate::exit::{Attempt, Exit};
+use crate::session::{Response, Session};
+use crate::sql::Outcome;
 use crate::sql::script::Buffer;
-use crate::sql::{Error, Outcome};
 use crate::startup::refuse_variables;
-use crate::{ConnectError, Host, Product, read_text, variable};
+use crate::{Host, read_text};
 use std::rc::Rc;
-use tsunagu_shell::{Call, Line, Options, Prompt, Result, STDERR, Stop, md5};
-
-const CONNECTION_OPTIONS: &str = "dbname=d host=h port=p quiet=q username=U user=U";
-
-/// What libpq connects with.
-#[derive(Clone)]
-struct Parameters {
-    target: Target,
-    user: String,
-    database: String,
-    password: Option<String>,
-}
-
-impl Parameters {
-    fn new(call: &Call<'_>, host: &mut impl Host, options: &Options) -> Result<Parameters> {
-        let mut operands = options.operands.iter().map(|it| &**it);
-        let mut database = options.value('d').or_else(|| operands.next());
-        let mut user = options.value('U').or_else(|| operands.next());
-        let (mut name, mut number, mut password) = (options.value('h'), options.value('p'), None);
-        if let Some(text) = operands
-            .next()
-            .or(database.filter(|it| it.contains(['=', '%', '?'])))
-        {
-            return Err(Stop::unsupported(format!("{} {text}", call.name)));
-        }
-        if let Some(("postgres" | "postgresql", rest)) =
-            database.and_then(|it| it.split_once("://"))
-        {
-            let (authority, path) = split(rest, '/');
-            let (credentials, address) = authority.split_once('@').unwrap_or(("", authority));
-            let (credentials, address) = (split(credentials, ':'), split(address, ':'));
-            (user, password) = (
-                Some(credentials.0).filter(|it| !it.is_empty()).or(user),
-                credentials.1,
-            );
-            (name, number, database) = (Some(address.0), address.1.or(number), path);
-        }
-        let or_variable = |value: Option<&str>, name| {
-            value
-                .filter(|it| !it.is_empty())
-                .map(String::from)
-                .or(variable(call, name))
-        };
-        let uid = call.environment.user.uid;
-        let user = or_variable(user, "PGUSER").or_else(|| {
-            host.files(call.environment)
-                .account_name("/etc/passwd", uid)
-        });
-        let user = user.ok_or_else(|| {
-            Stop::failed(format!("error: local user with ID {uid} does not exist"))
-        })?;
-        let name = or_variable(name, "PGHOST").filter(|it| it.trim_end_matches('/') != SOCKETS);
-        Ok(Parameters {
-            target: Target {
-                host: name,
-                port: port(or_variable(number, "PGPORT").as_deref(), PORT)?,
-            },
-            database: or_variable(database, "PGDATABASE").unwrap_or(user.clone()),
-            password: or_variable(password, "PGPASSWORD"),
-            user,
-        })
-    }
-
-    fn failure(&self, address: &str, reason: &str) -> String {
-        let port = self.target.port;
-        let place = match &self.target.host {
-            None => format!("on socket \"{SOCKETS}/.s.PGSQL.{port}\""),
-            Some(name) if name == address => format!("at \"{name}\", port {port}"),
-            Some(name) => format!("at \"{name}\" ({address}), port {port}"),
-        };
-        format!("connection to server {place} failed: {reason}")
-    }
-
-    fn unreachable(&self, error: &ConnectError) -> String {
-        const QUESTION: &str =
-            "Is the server running on that host and accepting TCP/IP connections?";
-        match (error, &self.target.host) {
-            (_, None) => self.failure(
-                "",
-                "No such file or directory\n\t\
-                Is the server running locally and accepting connections on that socket?",
-            ),
-            (ConnectError::UnknownHost, Some(name)) => format!(
-                "could not translate host name \"{name}\" to address: Name or service not known"
-            ),
-            (ConnectError::Refused(address), _) => {
-                self.failure(address, &format!("Connection refused\n\t{QUESTION}"))
-            }
-            (ConnectError::TimedOut(address), _) => {
-                self.failure(address, &format!("Connection timed out\n\t{QUESTION}"))
-            }
-        }
-    }
-
-    /// Connects, or returns the message of libpq.
-    fn log_in(
-        &mut self,
-        call: &mut Call<'_>,
-        host: &mut impl Host,
-        may_ask: bool,
-    ) -> Attempt<std::result::Result<Session, String>> {
-        let mut session = match self.target.connect(host, &[Product::Postgres])? {
-            Ok(connected) => Session::new(call, connected),
-            Err(error) => return Ok(Err(self.unreachable(&error))),
-        };
-        let (connection, user) = (session.connection.clone(), &self.user);
-        let is_trusted = matches!(&*connection.source, "" | "127.0.0.1")
-            || host.serve(&connection, |it, _| it.trusts_all) == Some(true);
-        if !is_trusted && self.password.is_none() {
-            let file = variable(call, "HOME").unwrap_or_default() + "/.pgpass";
-            if host.files(call.environment).stat(&file).is_ok() {
-                return Err(Exit::unsupported(file));
-            }
-            self.password = may_ask
-                .then(|| read_password(call, &format!("Password for user {user}:")))
-                .transpose()?;
-        }
-        let password = self.password.as_deref().unwrap_or_default();
-        if !is_trusted && password.is_empty() {
-            return Ok(Err(self.failure(
-                &connection.address,
-                "fe_sendauth: no password supplied",
-            )));
-        }
-        let result = session.transact(call, host, "psql", |mut it| {
-            it.login.account = match it.catalog.accounts.iter().find(|it| it.user == *user) {
-                Some(account) if is_trusted || account.password == md5(password) => account.clone(),
-                None if is_trusted => {
-                    return Err(Error::postgres(format!("role \"{user}\" does not exist")));
-                }
-                _ => {
-                    return Err(Error::postgres(format!(
-                        "password authentication failed for user \"{user}\""
-                    )));
-                }
-            };
-            it.enter(&self.database)
-        })?;
-        Ok(result.map(|()| session).map_err(|rejection| {
-            let reason = format!("FATAL:  {}", rejection.postgres);
-            host.serve(&connection, |server, files| {
-                server.log(files.now(), &reason)
-            });
-            self.failure(&connection.address, &reason)
-        }))
-    }
-}
-
-fn split(text: &str, separator: char) -> (&str, Option<&str>) {
-    text.split_once(separator)
-        .map_or((text, None), |it| (it.0, Some(it.1)))
-}
-
-/// `pg_isready`, which does not log in.
-pub(crate) fn is_ready(call: &mut Call<'_>, host: &mut impl Host) -> Result {
-    let options = call.options(&format!("qU:d:h:p:t: timeout=t {CONNECTION_OPTIONS}"))?;
-    if let Some(operand) = options.operands.first() {
-        return Err(call.fail(
-            3,
-            format!("error: too many command-line arguments (first is \"{operand}\")"),
-        ));
-    }
-    let target = Parameters::new(call, host, &options)?.target;
-    let state;
-    (call.status, state) = match target.connect(host, &[Product::Postgres])? {
-        Ok(_) => (0, "accepting connections"),
-        Err(_) => (2, "no response"),
-    };
-    if !options.has('q') {
-        call.print(format!(
-            "{}:{} - {state}",
-            target.host.as_deref().unwrap_or(SOCKETS),
-            target.port
-        ));
-    }
-    Ok(())
-}
+use tsunagu_shell::{Call, Line, Options, Prompt, STDERR};
 
 #[derive(Clone)]
 pub(crate) struct Psql {
@@ -229,8 +54,18 @@ impl Client for Psql {
         if options.has('W') {
             parameters.password = Some(read_password(call, "Password:")?);
         }
-        let session = parameters.log_in(call, host, !options.has('w'))?;
-        let session = session.map_err(|it| Exit::Code(2, format!("psql: error: {it}")))?;
+        let if_missing = if options.has('w') {
+            MissingPassword::Fail
+        } else {
+            MissingPassword::Ask
+        };
+        let session = match parameters.log_in(call, host, if_missing) {
+            Ok(session) => session,
+            Err(failure) => {
+                let LoginMessage(message) = failure.into_refusal()?;
+                return Err(Exit::Code(2, format!("psql: error: {message}")));
+            }
+        };
         let mut psql = Psql {
             parameters,
             session,
@@ -314,11 +149,14 @@ impl Psql {
 
     /// Sends a request. Those of `-c` can have several statements, which are one transaction.
     fn send(&mut self, call: &mut Call<'_>, host: &mut impl Host, text: &str) -> Attempt {
-        let mut outcomes = Vec::new();
-        let result = self
-            .session
-            .transact(call, host, text, |it| it.run(text, &mut outcomes))?;
-        let last = outcomes.len().checked_sub(1).filter(|_| result.is_ok());
+        let Response {
+            outcomes,
+            rejection,
+        } = self.session.run(call, host, text)?;
+        let last = outcomes
+            .len()
+            .checked_sub(1)
+            .filter(|_| rejection.is_none());
         for (index, outcome) in outcomes.into_iter().enumerate() {
             if let Outcome::Skipped { notice, .. } = &outcome {
                 self.warn(call, &format!("NOTICE:  {notice}, skipping"));
@@ -331,7 +169,7 @@ impl Psql {
                 Outcome::Skipped { tag, .. } => self.inform(call, tag),
             }
         }
-        result.or_else(|it| self.fail(call, &print::error(&it, text)))
+        rejection.map_or(Ok(()), |it| self.fail(call, &print::error(&it, text)))
     }
 
     /// Runs what follows a backslash.
@@ -344,14 +182,14 @@ impl Psql {
             }
             _ => match self
                 .session
-                .transact(call, host, &format!("\\{text}"), |it| describe(it, &words))?
+                .transact(call, host, &format!("\\{text}"), |it| describe(it, &words))
             {
                 Ok(Some(listing)) => self.show(call, listing),
                 Ok(None) => {
                     self.warn(call, "Did not find any relations.");
                     Ok(())
                 }
-                Err(rejection) => self.fail(call, &rejection.postgres),
+                Err(failure) => self.fail(call, &failure.into_refusal()?.postgres),
             },
         }
     }
@@ -361,7 +199,7 @@ impl Psql {
             database: database.into(),
             ..self.parameters.clone()
         };
-        match parameters.log_in(call, host, false)? {
+        match parameters.log_in(call, host, MissingPassword::Fail) {
             Ok(session) => {
                 let user = &parameters.user;
                 self.inform(
@@ -373,10 +211,14 @@ impl Psql {
                 (self.session, self.parameters) = (session, parameters);
                 Ok(())
             }
-            Err(message) if self.source == Source::Terminal => {
+            Err(failure) if self.source == Source::Terminal => {
+                let LoginMessage(message) = failure.into_refusal()?;
                 self.fail(call, &format!("{message}\nPrevious connection kept"))
             }
-            Err(message) => Err(Exit::Code(2, format!("\\connect: {message}"))),
+            Err(failure) => Err(Exit::Code(
+                2,
+                format!("\\connect: {}", failure.into_refusal()?.0),
+            )),
         }
     }
 

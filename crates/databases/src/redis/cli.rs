@@ -3,7 +3,7 @@
 use super::PORT;
 use super::commands::{Reply, execute};
 use super::settings::split;
-use crate::client::{Client, QUIT, Target, port, request};
+use crate::client::{Client, QUIT, Target, parse_port, request};
 use crate::exit::{Attempt, Exit};
 use crate::{ConnectError, Connection, Host, Product, variable};
 use tsunagu_shell::{Call, Line, Prompt, STDERR};
@@ -27,7 +27,7 @@ impl Client for Cli {
         }
         let (name, port) = (
             options.value('h').unwrap_or("127.0.0.1"),
-            port(options.value('p'), PORT)?,
+            parse_port(options.value('p'), PORT)?,
         );
         let (target, address) = (
             Target {
@@ -36,14 +36,19 @@ impl Client for Cli {
             },
             format!("{name}:{port}"),
         );
-        let (connection, _) = target.connect(host, &[Product::Redis])?.map_err(|error| {
-            let reason = match error {
-                ConnectError::UnknownHost => "Name or service not known",
-                ConnectError::Refused(_) => "Connection refused",
-                ConnectError::TimedOut(_) => "Connection timed out",
-            };
-            Exit::failed(format!("Could not connect to Redis at {address}: {reason}"))
-        })?;
+        let connection = match target.connect(host, &[Product::Redis]) {
+            Ok(peer) => peer.connection,
+            Err(failure) => {
+                let reason = match failure.into_refusal()? {
+                    ConnectError::UnknownHost => "Name or service not known",
+                    ConnectError::Refused(_) => "Connection refused",
+                    ConnectError::TimedOut(_) => "Connection timed out",
+                };
+                return Err(Exit::failed(format!(
+                    "Could not connect to Redis at {address}: {reason}"
+                )));
+            }
+        };
         let is_raw = options.has('R') || !(call.is_terminal || options.has('N'));
         let mut cli = Cli {
             connection,
