@@ -6,7 +6,7 @@ use crate::client::{Client, QUIT};
 use crate::exit::{Attempt, Exit};
 use crate::rows::cells;
 use crate::session::Session;
-use crate::sql::script::Buffer;
+use crate::sql::script::{Buffer, Rules, Terminator};
 use crate::sql::{Outcome, Rejection, ResultSet, count_rows};
 use crate::text::{align_left, align_right, width};
 use std::rc::Rc;
@@ -50,7 +50,7 @@ impl Client for Monitor {
         let mut monitor = Monitor {
             session,
             options: options.clone(),
-            buffer: Buffer::new(true),
+            buffer: Buffer::new(Rules::MySql),
             is_interactive: is_for_people && !options.has('e'),
             draws_tables: is_for_people || options.has('t'),
             line: 0,
@@ -122,7 +122,7 @@ impl Client for Monitor {
         }
         while let Some(end) = self.buffer.scan(&mut rest) {
             let mut letters = rest.chars();
-            match if end == ';' {
+            match if end == Terminator::Semicolon {
                 Some('g')
             } else {
                 letters.next()
