@@ -6,6 +6,7 @@
 mod login;
 mod monitor;
 mod mysqladmin;
+mod print;
 
 pub(crate) use monitor::Monitor;
 pub(crate) use mysqladmin::admin;
