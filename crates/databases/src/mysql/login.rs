@@ -4,7 +4,8 @@
 //!
 //! Not modeled: authentication plugins, and settings for the clients in option files.
 
-use super::{PORT, SOCKETS, option_lines};
+use super::options::read_option_files;
+use super::{PORT, SOCKETS};
 use crate::client::{Failure, Target, parse_port, read_password};
 use crate::exit::{Attempt, Exit};
 use crate::session::Session;
@@ -108,7 +109,7 @@ pub(super) fn target(call: &Call<'_>, options: &Options) -> Result<Target, Stop>
 /// Aborts if an option file has a setting for the clients, other than their character set.
 fn refuse_option_files(call: &Call<'_>, files: &Files<'_>) -> Attempt {
     let home = variable(call, "HOME").unwrap_or_default();
-    let lines = option_lines(files, &home, "client mysql")?;
+    let lines = read_option_files(files, &home, "client mysql")?;
     match lines
         .iter()
         .find(|line| !line.starts_with("default-character-set"))
