@@ -7,6 +7,7 @@
 
 use crate::exit::Attempt;
 use crate::gap::Gap;
+use crate::redis::FinalSnapshot;
 use crate::server::Phase;
 use crate::{Host, Product, Release, Server, mysql, postgres, redis};
 use tsunagu_shell::{Call, Files, Result, STDERR, Stop, Wait};
@@ -83,7 +84,7 @@ impl Server {
         match self.release().product {
             Product::Postgres => postgres::shut_down(self, files),
             Product::MySql | Product::MariaDb => mysql::shut_down(self, files),
-            Product::Redis => redis::shut_down(self, files, None),
+            Product::Redis => redis::shut_down(self, files, FinalSnapshot::AsConfigured),
         }
     }
 }

@@ -1,19 +1,26 @@
-//! `redis-cli`.
+//! `redis-cli`, which takes one command from its arguments, or one from each line of its input.
+//!
+//! Source: Redis 8 `src/redis-cli.c`.
+//!
+//! Not modeled: URIs, users, the Unix socket, and its special modes, such as `--scan` and `--rdb`.
 
 use super::PORT;
-use super::commands::{Reply, execute};
-use super::settings::split;
+use super::commands::execute;
+use super::reply::Reply;
+use super::settings::split_arguments;
 use crate::client::{Client, QUIT, Target, parse_port, request};
 use crate::exit::{Attempt, Exit};
-use crate::{ConnectError, Connection, Host, Product, variable};
-use tsunagu_shell::{Call, Line, Prompt, STDERR};
+use crate::{ConnectError, Connection, Host, Product, excerpt, variable};
+use tsunagu_shell::{Call, Line, Options, Prompt, STDERR};
 
 #[derive(Clone)]
 pub(crate) struct Cli {
     connection: Connection,
-    /// The host and the port.
+    /// The host and the port, such as `127.0.0.1:6379`.
     address: String,
+    /// The server's state for this connection.
     is_authenticated: bool,
+    /// Whether it prints replies without their types, as it does by default for a pipe.
     is_raw: bool,
 }
 
@@ -25,49 +32,21 @@ impl Client for Cli {
                 interface may not be safe.\n";
             call.write(STDERR, warning);
         }
-        let (name, port) = (
-            options.value('h').unwrap_or("127.0.0.1"),
-            parse_port(options.value('p'), PORT)?,
-        );
-        let (target, address) = (
-            Target {
-                host: Some(name.into()),
-                port,
-            },
-            format!("{name}:{port}"),
-        );
-        let connection = match target.connect(host, &[Product::Redis]) {
-            Ok(peer) => peer.connection,
-            Err(failure) => {
-                let reason = match failure.into_refusal()? {
-                    ConnectError::UnknownHost => "Name or service not known",
-                    ConnectError::Refused(_) => "Connection refused",
-                    ConnectError::TimedOut(_) => "Connection timed out",
-                };
-                return Err(Exit::failed(format!(
-                    "Could not connect to Redis at {address}: {reason}"
-                )));
-            }
-        };
-        let is_raw = options.has('R') || !(call.is_terminal || options.has('N'));
-        let mut cli = Cli {
-            connection,
-            address,
-            is_authenticated: false,
-            is_raw,
-        };
-        if let Some(password) = options
-            .value('a')
-            .map(Into::into)
-            .or(variable(call, "REDISCLI_AUTH"))
+        let mut cli = Cli::connect(call, host, &options)?;
+
+        // After a wrong password, the real client goes on too.
+        let password = options.value('a').map(String::from);
+        if let Some(password) = password.or(variable(call, "REDISCLI_AUTH"))
             && let Reply::Error(error) = cli.send(call, host, "auth", &[password])?
         {
             call.write(STDERR, format!("AUTH failed: {error}\n"));
         }
-        match options.operands.split_first() {
-            Some((name, arguments)) => cli.run(call, host, name, arguments).map(|()| None),
-            None => Ok(Some(cli)),
-        }
+
+        let Some((name, arguments)) = options.operands.split_first() else {
+            return Ok(Some(cli));
+        };
+        cli.run(call, host, name, arguments)?;
+        Ok(None)
     }
 
     fn prompt(&self) -> Prompt {
@@ -81,44 +60,48 @@ impl Client for Cli {
         let Line::Text(text) = line else {
             return Err(QUIT);
         };
-        match split(text)
-            .ok_or_else(|| Exit::unsupported(crate::excerpt(text)))?
-            .split_first()
-        {
-            Some((name, _)) if crate::has_word("exit quit", &name.to_lowercase()) => Err(QUIT),
-            Some((name, arguments)) => self.run(call, host, name, arguments),
-            None => Ok(()),
+        let words = split_arguments(text).ok_or_else(|| Exit::unsupported(excerpt(text)))?;
+        let Some((name, arguments)) = words.split_first() else {
+            return Ok(());
+        };
+        match name.to_lowercase().as_str() {
+            "exit" | "quit" => Err(QUIT),
+            _ => self.run(call, host, name, arguments),
         }
     }
 }
 
 impl Cli {
-    fn send(
-        &mut self,
-        call: &mut Call<'_>,
-        host: &mut impl Host,
-        name: &str,
-        arguments: &[String],
-    ) -> Attempt<Reply> {
-        let arguments = Vec::from_iter(arguments.iter().map(String::as_str));
-        let lost = Exit::failed("Error: Server closed the connection");
-        let reply = request(call, host, &self.connection, lost, |server, files| {
-            execute(
-                server,
-                files,
-                &mut self.is_authenticated,
-                &name.to_lowercase(),
-                &arguments,
-            )
-        })?;
-        reply.ok_or_else(|| {
-            Exit::unsupported(crate::excerpt(&format!(
-                "redis-cli {name} {}",
-                arguments.join(" ")
-            )))
-        })
+    fn connect(call: &Call<'_>, host: &mut impl Host, options: &Options) -> Attempt<Cli> {
+        let host_name = options.value('h').unwrap_or("127.0.0.1");
+        let port = parse_port(options.value('p'), PORT)?;
+        let address = format!("{host_name}:{port}");
+        let target = Target {
+            host: Some(host_name.into()),
+            port,
+        };
+
+        match target.connect(host, &[Product::Redis]) {
+            Ok(peer) => Ok(Cli {
+                connection: peer.connection,
+                address,
+                is_authenticated: false,
+                is_raw: options.has('R') || !(call.is_terminal || options.has('N')),
+            }),
+            Err(failure) => {
+                let reason = match failure.into_refusal()? {
+                    ConnectError::UnknownHost => "Name or service not known",
+                    ConnectError::Refused(_) => "Connection refused",
+                    ConnectError::TimedOut(_) => "Connection timed out",
+                };
+                Err(Exit::failed(format!(
+                    "Could not connect to Redis at {address}: {reason}"
+                )))
+            }
+        }
     }
 
+    /// Sends a command, and prints its reply. An error in that does not change the exit code.
     fn run(
         &mut self,
         call: &mut Call<'_>,
@@ -126,36 +109,38 @@ impl Cli {
         name: &str,
         arguments: &[String],
     ) -> Attempt {
-        let text = match (self.send(call, host, name, arguments)?, self.is_raw) {
-            (Reply::Closed, _) => return Err(QUIT),
-            (Reply::Status(text), _) => text.into(),
-            (Reply::Error(text), true) => text + "\n",
-            (Reply::Error(text), false) => format!("(error) {text}"),
-            (Reply::Integer(number), true) => number.to_string(),
-            (Reply::Integer(number), false) => format!("(integer) {number}"),
-            (Reply::Bulk(value), true) => value.unwrap_or_default(),
-            (Reply::Bulk(value), false) => quoted(value),
-            (Reply::Array(values), true) => {
-                Vec::from_iter(values.into_iter().map(Option::unwrap_or_default)).join("\n")
-            }
-            (Reply::Array(values), false) if values.is_empty() => "(empty array)".into(),
-            (Reply::Array(values), false) => {
-                let digits = values.len().to_string().len();
-                Vec::from_iter(
-                    (1..)
-                        .zip(values)
-                        .map(|(number, it)| format!("{number:digits$}) {}", quoted(it))),
-                )
-                .join("\n")
-            }
-        };
-        call.print(text);
+        match self.send(call, host, name, arguments)? {
+            Reply::Closed => return Err(QUIT),
+            reply if self.is_raw => call.print(reply.into_raw()),
+            reply => call.print(reply.into_annotated()),
+        }
         Ok(())
     }
-}
 
-fn quoted(value: Option<String>) -> String {
-    value.map_or("(nil)".into(), |it| {
-        format!("\"{}\"", it.as_bytes().escape_ascii()).replace("\\'", "'")
-    })
+    /// Returns the reply to a command. Aborts if that is not simulated.
+    fn send(
+        &mut self,
+        call: &mut Call<'_>,
+        host: &mut impl Host,
+        name: &str,
+        arguments: &[String],
+    ) -> Attempt<Reply> {
+        let command = name.to_lowercase();
+        let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
+        let lost = Exit::failed("Error: Server closed the connection");
+        let reply = request(call, host, &self.connection, lost, |server, files| {
+            execute(
+                server,
+                files,
+                &mut self.is_authenticated,
+                &command,
+                &arguments,
+            )
+        })?;
+
+        reply.ok_or_else(|| {
+            let line = format!("redis-cli {name} {}", arguments.join(" "));
+            Exit::unsupported(excerpt(&line))
+        })
+    }
 }
