@@ -39,7 +39,7 @@ const ACCESS_RULES: &str =
 const TUNING: &str = "effective_cache_size maintenance_work_mem max_connections \
     max_replication_slots max_wal_senders max_wal_size shared_buffers wal_level work_mem";
 
-/// Returns the server that the arguments of `postgres` and the variables describe. It reads no file.
+/// Returns the server that the arguments of `postgres` and the variables describe.
 fn configure(call: &Call<'_>, release: Release, arguments: &[String]) -> Attempt<Server> {
     let options = call.parse_options(arguments, "D:c:p:")?;
     let other_setting = options.values('c').find(|setting| !has_no_effect(setting));

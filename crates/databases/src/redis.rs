@@ -1,4 +1,4 @@
-//! How Redis starts, saves and stops. Its keys are in memory, and reach the disk only as configured.
+//! How Redis starts, saves and stops. Its keys reach the disk only as configured.
 //!
 //! Source: the messages of Redis 8, and its documentation of persistence.
 //!

@@ -48,7 +48,7 @@ pub(crate) fn hand_over(
         .flat_map(|directory| files.walk(directory))
         .collect();
     for entry in entries {
-        // The scripts skip what the user owns already, so that may be on a read-only mount.
+        // Like the scripts, skip what the user owns already, which may be on a read-only mount.
         if entry.inode.is_ok_and(|inode| inode.uid != user.uid) {
             let path = entry.path;
             let changed = files.set_attributes(&path, |inode| inode.uid = user.uid);
@@ -84,7 +84,7 @@ pub(crate) fn setting(
     Ok(variable(call, name))
 }
 
-/// Aborts if one of the variables, whose effect is not simulated, is set. Spaces separate the names.
+/// Aborts if a variable whose effect is not simulated is set. Spaces separate the names.
 pub(crate) fn refuse_variables(call: &Call<'_>, names: &str) -> Attempt {
     let mut names = names.split_whitespace();
     match names.find(|name| variable(call, name).is_some()) {

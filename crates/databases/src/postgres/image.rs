@@ -121,7 +121,7 @@ fn refuse_old_layout(server: &Server, files: &Files<'_>) -> Attempt {
     )))
 }
 
-/// Describes a directory that has a database, or else a mount where the images before 18 had theirs.
+/// Describes a directory with a database, or else a mount where the images before 18 had theirs.
 fn find_old_data(files: &Files<'_>) -> Option<String> {
     let old_default = format!("{HOME}/data");
     let mut candidates = vec![HOME.into(), old_default.clone()];

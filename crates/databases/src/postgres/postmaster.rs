@@ -38,7 +38,7 @@ pub(crate) fn start(
     let mut files = host.files(&server.environment());
     let configuration = read_configuration(&server, &files)?;
 
-    // In a container every server has the PID 1, so it takes another's lock file for its own old one.
+    // In a container every server has the PID 1, so it takes another's lock file for its own.
     let was_interrupted = files.stat(&server.directory.file(LOCK_FILE)).is_ok();
     check_data_directory(&server, &files)
         .and_then(|()| create_lock_files(&server, &mut files))

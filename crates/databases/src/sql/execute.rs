@@ -18,12 +18,12 @@ impl Transaction<'_, '_> {
                 if_redundant,
             } => self.create_table(&table, columns, if_redundant),
             Statement::DropTable(table, if_redundant) => self.drop_table(&table, if_redundant),
-            Statement::Insert(insert) => {
-                self.insert(&insert).map_err(|error| self.if_strict(error))
-            }
-            Statement::Update(update) => {
-                self.update(&update).map_err(|error| self.if_strict(error))
-            }
+            Statement::Insert(insert) => self
+                .insert(&insert)
+                .map_err(|error| self.refuse_unless_strict(error)),
+            Statement::Update(update) => self
+                .update(&update)
+                .map_err(|error| self.refuse_unless_strict(error)),
             Statement::Delete(delete) => self.delete(&delete),
             Statement::Select(select) => Ok(Outcome::Rows(self.select(&select)?.into())),
             Statement::SetPassword {
@@ -43,7 +43,7 @@ impl Transaction<'_, '_> {
 
     /// Keeps the rejection of a write only if the server is strict. Before 5.7, MySQL stores what
     /// it can of a value that does not fit, which is unsupported.
-    fn if_strict(&self, error: Error) -> Error {
+    fn refuse_unless_strict(&self, error: Error) -> Error {
         if self.release.is_mysql_before((5, 7)) {
             error.into_unsupported(self.release)
         } else {

@@ -228,7 +228,7 @@ impl Transaction<'_, '_> {
         Ok(())
     }
 
-    /// Returns the ID that is `offset` after `last_id`. One beyond the column's type is unsupported.
+    /// Returns the ID `offset` after `last_id`. One beyond the column's type is unsupported.
     fn id_cell(&self, column: &Column, last_id: i64, offset: i64) -> Result<Option<String>> {
         let exhausted = || Error::unsupported("MAXVALUE");
         let id = last_id.checked_add(offset).ok_or_else(exhausted)?;

@@ -2,7 +2,7 @@
 //!
 //! Source: the lists of reserved words were queried from PostgreSQL 16 and MySQL 8.4.
 //!
-//! Not modeled: names that a server would shorten, or that cannot be the name of a file as they are.
+//! Not modeled: names that a server would shorten, or that cannot be the name of a file.
 
 use super::Result;
 use crate::gap::Gap;

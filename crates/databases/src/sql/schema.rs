@@ -81,7 +81,7 @@ impl Transaction<'_, '_> {
     ) -> Result<Outcome> {
         const TAG: &str = "DROP TABLE";
         let (database, name) = self.locate(reference)?;
-        // Here MySQL reports the table as unknown even if its database is.
+        // If the database is missing, MySQL still reports only the table as unknown.
         if !self.database_exists(&database)? || self.tables(&database)?.remove(&name).is_none() {
             return skip_or_fail(TAG, if_redundant, fault::no_table_to_drop(&database, &name));
         }

@@ -1,4 +1,4 @@
-//! `SELECT`, from at most one table. Without `ORDER BY`, rows come in the order of the table's file.
+//! `SELECT`, from at most one table. Without `ORDER BY`, rows come in the order of its file.
 //!
 //! Not modeled: aggregates other than a single `count`, and ordering by an expression or by several
 //! columns.
