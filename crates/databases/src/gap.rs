@@ -14,6 +14,8 @@ pub(crate) enum Gap<'a> {
     MixedTypes,
     /// An `INSERT` gives the IDs of some rows, and leaves the others to `AUTO_INCREMENT`.
     MixedIds,
+    /// InnoDB has to number the rows of a query, for which it reserves IDs in batches.
+    ReservedIds,
     /// A table has too many columns, or may exceed a limit of InnoDB.
     LargeTable,
     /// A condition is an operand without parentheses, as in `a < b = c`.
@@ -68,6 +70,10 @@ impl Gap<'_> {
             Gap::MixedIds => localized!(
                 "指定した ID と自動採番の ID が混在する文",
                 "given and generated IDs in one statement"
+            ),
+            Gap::ReservedIds => localized!(
+                "クエリの結果の行に自動採番する ID",
+                "generated IDs for the rows of a query"
             ),
             Gap::LargeTable => localized!("この大きさの行またはキー", "rows or keys of this size"),
             Gap::Grouping => localized!(

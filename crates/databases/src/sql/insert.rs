@@ -2,6 +2,7 @@
 //!
 //! Not modeled:
 //! - `ON CONFLICT`, `RETURNING`, and `DEFAULT` as a value.
+//! - The IDs that InnoDB reserves, and then skips, for the rows of a query.
 //! - The IDs that a server skips after a crash, and those that MySQL 5 reuses after a restart.
 
 use super::catalog::{Column, ColumnDefault, Table};
@@ -43,7 +44,10 @@ impl Transaction<'_, '_> {
 
         let rows = self.convert_rows(&open.table, &targets, &given)?;
         let generated = self.generated_column(&open.table, &targets, &rows)?;
-        self.append_rows(&mut open, rows, generated, given.is_from_query)?;
+        if generated.is_some() && given.is_from_query && !self.release.is_postgres() {
+            return Err(Gap::ReservedIds.into());
+        }
+        self.append_rows(&mut open, rows, generated)?;
         self.store(open);
 
         let count = given.rows.len();
@@ -100,31 +104,27 @@ impl Transaction<'_, '_> {
         (0..count).collect()
     }
 
-    /// Converts each row. MySQL stores the rows of a list one at a time, so the error of such a row
-    /// is returned in its place. Any other error fails the whole statement.
+    /// Converts all rows, before any is stored.
+    ///
+    /// An error is unsupported where a real server may have stored rows by then, or have failed on
+    /// them: in a query, and after the first row of a list in MySQL.
     fn convert_rows(
         &self,
         table: &Table,
         targets: &[usize],
         given: &GivenRows,
-    ) -> Result<Vec<Result<Row>>> {
-        let mut rows: Vec<_> = (1..)
-            .zip(&given.rows)
-            .map(|(row_number, values)| self.convert_row(table, targets, values, row_number))
-            .collect();
-        let first_error =
-            |rows: &mut Vec<Result<Row>>| rows.extract_if(.., |row| row.is_err()).next()?.err();
-
-        // How a query fails depends on its plan.
-        if given.is_from_query
-            && let Some(error) = first_error(&mut rows)
-        {
-            return Err(error.into_unsupported(self.release));
-        }
-        if self.release.is_postgres()
-            && let Some(error) = first_error(&mut rows)
-        {
-            return Err(error);
+    ) -> Result<Vec<Row>> {
+        let mut rows = Vec::new();
+        for (row_number, values) in (1..).zip(&given.rows) {
+            match self.convert_row(table, targets, values, row_number) {
+                Ok(row) => rows.push(row),
+                Err(error)
+                    if given.is_from_query || (row_number > 1 && !self.release.is_postgres()) =>
+                {
+                    return Err(error.into_unsupported(self.release));
+                }
+                Err(error) => return Err(error),
+            }
         }
         Ok(rows)
     }
@@ -167,7 +167,7 @@ impl Transaction<'_, '_> {
         &self,
         table: &Table,
         targets: &[usize],
-        rows: &[Result<Row>],
+        rows: &[Row],
     ) -> Result<Option<usize>> {
         let Some(index) = table.sequence_column() else {
             return Ok(None);
@@ -181,9 +181,9 @@ impl Transaction<'_, '_> {
 
         // In MySQL, `NULL` and 0 ask for an ID too.
         let asks_for_id = |row: &Row| matches!(row[index].as_deref(), None | Some("0"));
-        if !rows.iter().flatten().any(asks_for_id) {
+        if !rows.iter().any(asks_for_id) {
             Ok(None)
-        } else if rows.iter().flatten().all(asks_for_id) {
+        } else if rows.iter().all(asks_for_id) {
             Ok(Some(index))
         } else {
             Err(Gap::MixedIds.into())
@@ -195,14 +195,12 @@ impl Transaction<'_, '_> {
     fn append_rows(
         &mut self,
         open: &mut OpenTable,
-        rows: Vec<Result<Row>>,
+        rows: Vec<Row>,
         generated: Option<usize>,
-        is_from_query: bool,
     ) -> Result {
         let mut unique = UniqueIndex::new(open, self.release)?;
         let (last_id, row_count) = (open.table.sequence, rows.len() as i64);
-        for (row_number, row) in (1_i64..).zip(rows) {
-            let mut row = row?;
+        for (row_number, mut row) in (1..).zip(rows) {
             // MySQL rejects a `NULL` before it uses up an ID, and PostgreSQL afterward.
             if !self.release.is_postgres() {
                 check_required(open, &row, generated)?;
@@ -210,11 +208,9 @@ impl Transaction<'_, '_> {
 
             if let Some(index) = generated {
                 row[index] = self.id_cell(&open.table.columns[index], last_id, row_number)?;
-                // InnoDB reserves a value for each row of a list, and 1, 2, 4, … for a query.
+                // InnoDB reserves the IDs of all rows at once.
                 let reserved = if self.release.is_postgres() {
                     row_number
-                } else if is_from_query {
-                    (2 << row_number.ilog2()) - 1
                 } else {
                     row_count
                 };
