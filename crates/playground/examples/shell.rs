@@ -1,8 +1,8 @@
 //! Runs the playground in a terminal.
 //!
-//! `shell [CHALLENGE.yaml]` verifies the challenge, reads lines from stdin, and runs the checks after
-//! each. `shell --json` reads `{"scenario": NAME, "files": {PATH: TEXT}, "inputs": [TEXT]}`, pastes
-//! each input into an empty cluster, and prints `[{"status": …, "output": …}]`.
+//! `shell [CHALLENGE.yaml]` verifies the challenge, reads lines from stdin, and runs the checks
+//! after each. `shell --json` reads `{"scenario": NAME, "files": {PATH: TEXT}, "inputs": [TEXT]}`,
+//! pastes each input into an empty cluster, and prints `[{"status": …, "output": …}]`.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -11,6 +11,7 @@ use std::{env, error::Error, fs, io};
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{Challenge, Input, Session};
 
+/// The input of `shell --json`.
 #[derive(Deserialize)]
 struct Request {
     scenario: Option<String>,
@@ -19,16 +20,21 @@ struct Request {
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let source = match env::args().nth(1).as_deref() {
-        Some("--json") => return answer(serde_json::from_reader(io::stdin())?),
-        Some(path) => fs::read_to_string(path)?,
-        None => "{title: Shell, description: An empty cluster}".into(),
-    };
-    let mut session = Session::start(&source, Lang::En)?;
+    match env::args().nth(1).as_deref() {
+        Some("--json") => answer(serde_json::from_reader(io::stdin())?),
+        Some(path) => interact(&fs::read_to_string(path)?),
+        None => interact("{title: Shell, description: An empty cluster}"),
+    }
+}
+
+/// Starts a challenge file, and runs each line of stdin in it.
+fn interact(source: &str) -> Result<(), Box<dyn Error>> {
+    let mut session = Session::start(source, Lang::En)?;
     let has_goal = !session.challenge().checks.is_empty();
     if has_goal && let Err(problem) = session.verify() {
         println!("{}", problem.en);
     }
+
     for line in io::stdin().lines() {
         let line = line?;
         if session.is_full() {
@@ -36,6 +42,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         }
         println!("{} {line}", session.terminal().prompt());
         session.push(Input::Run(line));
+
         let output = &session.entries().last().ok_or("no entry")?.output;
         print!("{}", output.text);
         if output.question.is_some() {
@@ -49,14 +56,19 @@ fn main() -> Result<(), Box<dyn Error>> {
 }
 
 fn answer(request: Request) -> Result<(), Box<dyn Error>> {
-    let start = json!({"title": "Shell", "description": "", "scenario": request.scenario, "files": request.files});
-    let mut terminal = Challenge::parse(&start.to_string())?.start(Lang::En)?;
-    let outputs = request.inputs.iter().map(|input| terminal.run(input));
-    println!(
-        "{:#}",
-        Value::from_iter(
-            outputs.map(|it| json!({"status": it.status.to_string(), "output": it.text}))
-        )
-    );
+    let challenge = json!({
+        "title": "Shell",
+        "description": "",
+        "scenario": request.scenario,
+        "files": request.files,
+    });
+    let mut terminal = Challenge::parse(&challenge.to_string())?.start(Lang::En)?;
+
+    let mut results = Vec::new();
+    for input in &request.inputs {
+        let output = terminal.run(input);
+        results.push(json!({"status": output.status.to_string(), "output": output.text}));
+    }
+    println!("{:#}", Value::Array(results));
     Ok(())
 }

@@ -1,6 +1,12 @@
 //! The ways in which a command can fail.
+//!
+//! A failure that a real cluster would have is in the real words, and stays in English. Whatever
+//! the simulator cannot answer is refused in the reader's language, instead of being guessed.
+
+mod alternatives;
 
 use crate::limits::OBJECTS;
+use alternatives::with_alternative;
 use std::fmt::Display;
 use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_manifests::request;
@@ -11,101 +17,15 @@ use tsunagu_shell::{Abort, Stop, Wait};
 pub(crate) enum Error {
     /// kubectl would fail with this message. What the command has changed so far stays changed.
     Failed(String),
-    /// Like [`Error::Failed`], with the name that was probably meant.
+    /// The message of a failure, and then the name that was probably meant.
     Typo(String, String),
     /// The simulator cannot tell what this flag, field or action would do. The command is undone.
     NotSimulated(Text),
-    /// The command has to be called again.
+    /// The command has not ended. The shell calls it again once the wait is over.
     Wait(Wait),
 }
 
 pub(crate) type Result<T = ()> = std::result::Result<T, Error>;
-
-/// What to do instead of a program, a verb of kubectl or a kind. The names are separated by spaces.
-const ALTERNATIVES: &[(&str, &str, &str)] = &[
-    (
-        "vi vim nano emacs code",
-        "端末で vi FILE を実行すると、64 kB までのテキストがエディターで開く",
-        "vi FILE, typed in a terminal, opens up to 64 kB of text in the editor",
-    ),
-    (
-        "helm kustomize git",
-        "マニフェストをエディターに貼り付ける",
-        "paste the manifests into the editor",
-    ),
-    (
-        "mongo mongod mongosh sqlite3",
-        "ボリュームにファイルを書いて確かめる",
-        "write a file to the volume instead",
-    ),
-    (
-        "kubectl k sim",
-        "exit で最初のシェルに戻る",
-        "type exit to return to your own shell",
-    ),
-    (
-        "minikube kind k3d docker debug",
-        "ノードのシェルは ssh node-a で開く",
-        "ssh node-a opens a shell on a node",
-    ),
-    (
-        "aws gcloud az eksctl",
-        "ディスクは kubectl get pv で確認する",
-        "kubectl get pv shows the disks",
-    ),
-    (
-        "proxy ping nc",
-        "kubectl exec POD -- curl を使う",
-        "use kubectl exec POD -- curl",
-    ),
-    (
-        "blkid fdisk findmnt",
-        "lsblk、df -h、mount を使う",
-        "use lsblk, df -h or mount",
-    ),
-    (
-        "gzip scp zip",
-        "tar -z か kubectl cp を使う",
-        "use tar -z or kubectl cp",
-    ),
-    (
-        "hint hints solution undo reset",
-        "ヒントは課題の下に、「元に戻す」と「リセット」は画面の上にある",
-        "the hints are below the task, and Undo and Reset are at the top",
-    ),
-    (
-        "yq",
-        "kubectl get -o yaml か -o jsonpath を使う",
-        "use kubectl get -o yaml or -o jsonpath",
-    ),
-    (
-        "ReplicationController",
-        "Deployment を使う",
-        "use a Deployment",
-    ),
-    (
-        "poweroff shutdown halt reboot",
-        "sim power-off と sim power-on を使う",
-        "use sim power-off and sim power-on",
-    ),
-    (
-        "Sandbox SandboxClaim SandboxTemplate SandboxWarmPool runtimeClassName",
-        "late-binding シナリオには gvisor と Agent Sandbox がある",
-        "the late-binding scenario has gvisor and Agent Sandbox",
-    ),
-    (
-        "etcdctl",
-        "quorum シナリオで member list、endpoint status、endpoint health が使える",
-        "the quorum scenario has member list, endpoint status and endpoint health",
-    ),
-    ("tree", "find か ls -R を使う", "use find or ls -R"),
-    ("awk column", "cut か grep を使う", "use cut or grep"),
-    (
-        "nginx.conf",
-        "独自の設定は読まれないので、ファイルは cat で確かめる",
-        "your own configuration is not read, so use cat on the files",
-    ),
-];
 
 impl From<request::Error> for Error {
     fn from(error: request::Error) -> Error {
@@ -158,7 +78,7 @@ impl Error {
         }
     }
 
-    /// Turns an [`Error::Typo`] into an [`Error::Failed`].
+    /// Turns an [`Error::Typo`] into an [`Error::Failed`] that ends with its suggestion.
     pub(crate) fn localize(self, lang: Lang) -> Error {
         match self {
             Error::Typo(message, name) => {
@@ -179,13 +99,13 @@ impl Error {
     /// Rejects a verb, flag, kind or field, whose name needs no translation.
     pub(crate) fn not_simulated(name: impl Display) -> Error {
         let name = name.to_string();
-        Error::NotSimulated(with_alternative(&name, name.rsplit(' ').next()))
+        let last_word = name.rsplit(' ').next().unwrap_or_default();
+        Error::NotSimulated(describe(&name, last_word))
     }
 
-    /// Like [`Error::not_simulated`], for a field of an object.
+    /// Rejects a field of an object, as `FIELD (OBJECT)`.
     pub(crate) fn not_simulated_in(field: &str, object: impl Display) -> Error {
-        let name = format!("{field} ({object})");
-        Error::NotSimulated(with_alternative(&name, Some(field)))
+        Error::NotSimulated(describe(&format!("{field} ({object})"), field))
     }
 }
 
@@ -197,12 +117,14 @@ pub(crate) fn nearest<'c>(
 ) -> Option<&'c str> {
     let word = word.to_ascii_lowercase();
     let limit = (word.trim_start_matches('-').len() / 3).min(2);
-    (candidates.into_iter())
-        .filter(|it| it.len().abs_diff(word.len()) <= limit)
-        .map(|it| (strsim::osa_distance(&word, &it.to_ascii_lowercase()), it))
-        .filter(|(distance, _)| *distance <= limit)
-        .min_by_key(|(distance, _)| *distance)
-        .map(|(_, it)| it)
+    let distance = |name: &str| strsim::osa_distance(&word, &name.to_ascii_lowercase());
+    candidates
+        .into_iter()
+        .filter(|name| name.len().abs_diff(word.len()) <= limit)
+        .map(|name| (distance(name), name))
+        .filter(|(edits, _)| *edits <= limit)
+        .min_by_key(|(edits, _)| *edits)
+        .map(|(_, name)| name)
 }
 
 /// Returns the note about a typo of `name`.
@@ -210,33 +132,20 @@ pub(crate) fn suggestion(name: &str) -> Text {
     localized!("もしかして: {name}", "Did you mean {name}?")
 }
 
-/// Likewise, as the line that follows the error.
+/// Returns the [`suggestion`] in square brackets, as the line that follows an error.
 pub(crate) fn suggestion_line(name: &str, lang: Lang) -> String {
     format!("[{}]", suggestion(name).get(lang))
-}
-
-/// Adds the alternative for one word of a name, if there is one.
-fn with_alternative(name: &str, word: Option<&str>) -> Text {
-    match ALTERNATIVES
-        .iter()
-        .find(|(names, ..)| names.split(' ').any(|it| Some(it) == word))
-    {
-        Some((_, ja, en)) => Text {
-            ja: format!("{name} ({ja})"),
-            en: format!("{name} ({en})"),
-        },
-        None => localized!("{name}", "{name}"),
-    }
 }
 
 /// Names what a shell could not simulate.
 pub(crate) fn describe_abort(abort: &Abort) -> Text {
     match abort {
-        Abort::UnknownProgram(name) => match with_alternative(name, name.rsplit('/').next()) {
-            text if text.en == *name => localized!("プログラム {name}", "the program {name}"),
-            text => text,
-        },
-        Abort::Unsupported(name) => with_alternative(name, name.split(' ').next()),
+        Abort::UnknownProgram(path) => {
+            let program = path.rsplit('/').next().unwrap_or_default();
+            with_alternative(path, program)
+                .unwrap_or_else(|| localized!("プログラム {path}", "the program {path}"))
+        }
+        Abort::Unsupported(usage) => describe(usage, usage.split(' ').next().unwrap_or_default()),
         Abort::Described(text) => text.clone(),
         Abort::TooLong => localized!(
             "sleep せずにこれほど長く動く処理",
@@ -258,4 +167,10 @@ pub(crate) fn check_size(subject: impl Display, bytes: usize, limit: usize) -> R
         "{limit} バイトを超える {subject}",
         "{subject} of more than {limit} bytes"
     )))
+}
+
+/// Names a subject that needs no translation, with the alternative to one of its words if there is
+/// one.
+fn describe(subject: &str, word: &str) -> Text {
+    with_alternative(subject, word).unwrap_or_else(|| localized!("{subject}", "{subject}"))
 }

@@ -1,4 +1,8 @@
 //! Reads and changes JSON. No function panics on a value of an unexpected type.
+//!
+//! Fields are named by the JSON pointers of RFC 6901, in which `~1` stands for a slash in a key.
+//!
+//! Not modeled: reading `~0`, which stands for a tilde.
 
 use serde_json::{Value, json};
 use std::borrow::Cow;
@@ -30,14 +34,18 @@ impl JsonExt for Value {
         debug_assert!(pointer.is_empty() || pointer.starts_with('/'), "{pointer}");
         // `Value::pointer` allocates twice for every step, and `str::split` is slow on short text.
         let (mut value, mut rest) = (self, pointer);
-        while let Some(steps) = rest.get(1..).filter(|_| !value.is_null()) {
-            let end = steps.bytes().position(|it| it == b'/');
-            let step;
-            (step, rest) = steps.split_at(end.unwrap_or(steps.len()));
+        while !value.is_null()
+            && let Some(steps) = rest.get(1..)
+        {
+            let end = steps.bytes().position(|byte| byte == b'/');
+            let (step, later_steps) = steps.split_at(end.unwrap_or(steps.len()));
             value = match value {
-                Value::Array(_) => step.parse().map_or(&Value::Null, |it: usize| &value[it]),
+                Value::Array(_) => step
+                    .parse()
+                    .map_or(&Value::Null, |index: usize| &value[index]),
                 _ => &value[&*unescape(step)],
             };
+            rest = later_steps;
         }
         value
     }
@@ -70,8 +78,12 @@ impl JsonExt for Value {
         };
         let key = unescape(key).into_owned();
         match (self.pointer_mut(parent), value) {
-            (Some(Value::Object(fields)), Value::Null) => drop(fields.remove(&key)),
-            (Some(Value::Object(fields)), value) => drop(fields.insert(key, value)),
+            (Some(Value::Object(fields)), Value::Null) => {
+                fields.remove(&key);
+            }
+            (Some(Value::Object(fields)), value) => {
+                fields.insert(key, value);
+            }
             (_, Value::Null) => {}
             (_, value) => self.set(parent, json!({key: value})),
         }
@@ -84,14 +96,6 @@ impl JsonExt for Value {
     }
 }
 
-fn unescape(step: &str) -> Cow<'_, str> {
-    if step.as_bytes().contains(&b'~') {
-        step.replace("~1", "/").into()
-    } else {
-        step.into()
-    }
-}
-
 /// Formats a value as JSON, but a string without quotes.
 pub(crate) fn plain(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), Into::into)
@@ -99,12 +103,25 @@ pub(crate) fn plain(value: &Value) -> String {
 
 /// Returns a list, or null if it is empty, because the API server omits such a field.
 pub(crate) fn non_empty(items: impl IntoIterator<Item = impl Into<Value>>) -> Value {
-    Some(Vec::from_iter(items.into_iter().map(Into::into)))
-        .filter(|it: &Vec<Value>| !it.is_empty())
-        .into()
+    let items: Vec<Value> = items.into_iter().map(Into::into).collect();
+    if items.is_empty() {
+        Value::Null
+    } else {
+        items.into()
+    }
 }
 
-/// Likewise for a count.
+/// Returns a count, or null if it is 0, because the API server omits such a field.
 pub(crate) fn non_zero(count: impl Into<Value>) -> Value {
-    Some(count.into()).filter(|it| *it != 0).into()
+    let count = count.into();
+    if count == 0 { Value::Null } else { count }
+}
+
+/// Returns the key that a step of a pointer names.
+fn unescape(step: &str) -> Cow<'_, str> {
+    if step.as_bytes().contains(&b'~') {
+        step.replace("~1", "/").into()
+    } else {
+        step.into()
+    }
 }

@@ -30,30 +30,30 @@ pub const WRITES: u64 = 5_000;
 pub const CHECKS: usize = 10;
 /// The size of a challenge file, in bytes.
 pub const CHALLENGE_BYTES: usize = 256_000;
-/// The number of its hints.
+/// The number of hints in a challenge.
 pub const HINTS: usize = 10;
-/// The number of steps in its solution.
+/// The number of steps in a solution.
 pub const SOLUTION_STEPS: usize = 100;
-/// The size of their commands and file names together, in bytes.
+/// The size of a solution's commands and file names together, in bytes.
 pub const SOLUTION_BYTES: usize = 10_000;
-/// The length of each of its texts.
+/// The length of each text of a challenge, in characters.
 pub const PROSE_CHARACTERS: usize = 2_000;
-/// The number of spans of code in each of them.
+/// The number of spans of code in each text of a challenge.
 pub const CODE_SPANS: usize = 20;
-/// The work after which a check fails.
+/// The work after which a check fails. All checks together may cost as much as one input.
 pub const CHECK_STEPS: u64 = INPUT_STEPS / CHECKS as u64;
 /// The number of vanished files, of all pods or of one volume, for which a copy is looked for.
 pub const LOST_FILES: usize = 20;
 /// The number of states that are kept of one input, for the picture to play.
 pub const TRAIL: usize = 40;
-/// The work after which the clock stops.
+/// The work of a whole session, after which the clock stops.
 pub const SESSION_STEPS: u64 = 10 * INPUT_STEPS;
 /// The simulated time at which the clock stops.
 pub const TIME: Millis = Millis::hours(24);
 /// The number of nodes in a placement.
 pub const NODES: usize = 9;
-/// The number of its nodes, zones, links and other domains together. The `quorum` simulator has 64
-/// domains, of which each takes one for its power and one for its network.
+/// The number of nodes, zones, links and other domains in a placement. The `quorum` simulator has
+/// 64 domains, of which each of these takes one for its power and one for its network.
 pub const DOMAINS: usize = 32;
 /// The number of entries in a mount table after which `mount` fails, and of the node's mounts that
 /// one container gets.

@@ -7,13 +7,16 @@ use tsunagu_i18n::{Lang, Text};
 /// The notes of a session.
 #[derive(Clone, Default)]
 pub(crate) struct Notes {
+    /// The subjects that have been mentioned. A note that is said once is its own subject.
     said: Rc<BTreeSet<String>>,
+    /// The notes that no output has yet.
     pending: Vec<Text>,
 }
 
 impl Notes {
-    /// Returns whether this is the first mention of a subject.
+    /// Records the mention of a subject, and returns whether it is the first.
     pub(crate) fn is_news(&mut self, subject: &str) -> bool {
+        // Looking first avoids a copy of the set, which earlier states share.
         !self.said.contains(subject) && Rc::make_mut(&mut self.said).insert(subject.into())
     }
 
@@ -22,7 +25,7 @@ impl Notes {
         self.pending.push(note);
     }
 
-    /// Likewise, unless it has been said before.
+    /// Adds a note, unless the session has had it before.
     pub(crate) fn say(&mut self, note: Text) {
         if self.is_news(&note.en) {
             self.push(note);
@@ -33,7 +36,7 @@ impl Notes {
     pub(crate) fn take(&mut self, lang: Lang) -> String {
         self.pending
             .drain(..)
-            .map(|it| format!("[{}]\n", it.get(lang)))
+            .map(|note| format!("[{}]\n", note.get(lang)))
             .collect()
     }
 }

@@ -5,10 +5,13 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::{deflate, inflate};
 
+/// The default level of zlib.
+const LEVEL: u8 = 6;
+
 /// Encodes a text in letters, digits, `-` and `_`.
 #[must_use]
 pub fn pack(text: &str) -> String {
-    URL_SAFE_NO_PAD.encode(deflate::compress_to_vec_zlib(text.as_bytes(), 6))
+    URL_SAFE_NO_PAD.encode(deflate::compress_to_vec_zlib(text.as_bytes(), LEVEL))
 }
 
 /// Decodes the result of [`pack`]. Returns `None` if it is damaged, or larger than any session.

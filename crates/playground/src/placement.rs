@@ -1,6 +1,8 @@
 //! The machines of a cluster, and the failure domains that they share.
+//!
+//! This is only data. [`FailureDomains`](crate::FailureDomains) knows what has failed.
 
-use crate::limits;
+use crate::limits::{DOMAINS, NODES};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use tsunagu_model::cluster::World;
@@ -49,8 +51,10 @@ impl Machine {
 
     /// Returns the domains that it needs, starting with itself.
     pub(crate) fn dependencies(&self) -> Vec<&str> {
-        let all = [&self.name, &self.zone].into_iter();
-        all.chain(self.domains.values()).map(|it| &**it).collect()
+        let own = [&self.name, &self.zone].into_iter();
+        own.chain(self.domains.values())
+            .map(String::as_str)
+            .collect()
     }
 }
 
@@ -68,6 +72,102 @@ impl Placement {
         ("node-c", "zone-2"),
     ];
 
+    /// Returns the placement of a figure's cluster, in which the name of a zone can be empty.
+    pub(crate) fn of(world: &World) -> Placement {
+        Placement::plain(world.nodes().map(|(_, node)| {
+            let zone = node.spec.zone.as_ref().map_or("", |zone| zone.as_str());
+            (node.spec.name.as_str(), zone)
+        }))
+    }
+
+    /// Returns the zones, sorted.
+    pub(crate) fn zones(&self) -> Vec<&str> {
+        distinct(self.nodes.iter().map(|node| &node.zone))
+    }
+
+    /// Returns the domains that are neither nodes, zones nor links, sorted.
+    pub(crate) fn shared_domains(&self) -> Vec<&str> {
+        distinct(self.nodes.iter().flat_map(|node| node.domains.values()))
+    }
+
+    /// Returns the names of the nodes, the zones, the shared domains and the links.
+    pub(crate) fn names(&self) -> Vec<&str> {
+        let nodes = self.nodes.iter().map(|node| node.name.as_str());
+        nodes
+            .chain(self.zones())
+            .chain(self.shared_domains())
+            .chain(self.links.keys().map(String::as_str))
+            .collect()
+    }
+
+    /// Returns the domains whose networks lie between two machines with these
+    /// [dependencies](Machine::dependencies): those that only one of them is in, and the links
+    /// between those.
+    pub(crate) fn route<'a>(&'a self, from: &[&'a str], to: &[&'a str]) -> Vec<&'a str> {
+        let is_crossed = |domain: &&str| from.contains(domain) != to.contains(domain);
+        let mut route: Vec<_> = from.iter().chain(to).copied().filter(is_crossed).collect();
+        for (link, ends) in &self.links {
+            if ends.iter().all(|zone| route.contains(&zone.as_str())) {
+                route.push(link);
+            }
+        }
+        route
+    }
+
+    /// Returns the reason why a cluster cannot have this placement.
+    pub(crate) fn validate(&self) -> Result<(), String> {
+        self.validate_size()?;
+        self.validate_names()?;
+        self.validate_links()
+    }
+
+    fn validate_size(&self) -> Result<(), String> {
+        if (1..=NODES).contains(&self.nodes.len())
+            && self.names().len() <= DOMAINS
+            && self.nodes.iter().all(|node| node.domains.len() <= DOMAINS)
+        {
+            return Ok(());
+        }
+        Err(format!(
+            "there must be 1 to {NODES} nodes, and at most {DOMAINS} names"
+        ))
+    }
+
+    /// Rejects a name that cannot be in a label, or that `sim` could not tell from another.
+    fn validate_names(&self) -> Result<(), String> {
+        let names = self.names();
+        for (index, name) in names.iter().enumerate() {
+            if Name::new(name).is_err() || *name == WORKSTATION {
+                return Err(format!(
+                    "\"{name}\" is not a valid name. Each node needs a name and a zone, in lowercase"
+                ));
+            }
+            if names[..index].contains(name) {
+                return Err(format!("{name} is the name of two things"));
+            }
+        }
+
+        for kind in self.nodes.iter().flat_map(|node| node.domains.keys()) {
+            if Name::new(kind).is_err() {
+                return Err(format!(
+                    "\"{kind}\" is not a valid kind of domain, such as rack"
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    fn validate_links(&self) -> Result<(), String> {
+        let zones = self.zones();
+        for (link, [from, to]) in &self.links {
+            if from == to || !zones.contains(&from.as_str()) || !zones.contains(&to.as_str()) {
+                return Err(format!("the link {link} must connect two zones of nodes"));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns nodes that have only a name and a zone.
     fn plain<'a>(nodes: impl IntoIterator<Item = (&'a str, &'a str)>) -> Placement {
         let machine = |(name, zone): (&str, &str)| Machine {
             name: name.into(),
@@ -79,92 +179,11 @@ impl Placement {
             links: BTreeMap::new(),
         }
     }
-
-    /// Returns that of a figure's cluster, in which a zone can be empty.
-    pub(crate) fn of(world: &World) -> Placement {
-        Placement::plain(world.nodes().map(|(_, node)| {
-            let zone = node.spec.zone.as_ref().map_or("", |it| it.as_str());
-            (node.spec.name.as_str(), zone)
-        }))
-    }
-
-    /// Returns the zones, sorted.
-    pub(crate) fn zones(&self) -> Vec<&str> {
-        distinct(self.nodes.iter().map(|it| &it.zone))
-    }
-
-    /// Returns the domains that are neither nodes, zones nor links, sorted.
-    pub(crate) fn shared_domains(&self) -> Vec<&str> {
-        distinct(self.nodes.iter().flat_map(|it| it.domains.values()))
-    }
-
-    /// Returns the names of the nodes, the zones, the shared domains and the links.
-    pub(crate) fn names(&self) -> Vec<&str> {
-        let nodes = self.nodes.iter().map(|it| &*it.name);
-        let links = self.links.keys().map(|it| &**it);
-        Vec::from_iter(
-            nodes
-                .chain(self.zones())
-                .chain(self.shared_domains())
-                .chain(links),
-        )
-    }
-
-    /// Returns the domains whose networks lie between two machines with these dependencies.
-    pub(crate) fn route<'a>(&'a self, from: &[&'a str], to: &[&'a str]) -> Vec<&'a str> {
-        let is_crossed = |it: &&str| from.contains(it) != to.contains(it);
-        let mut route = Vec::from_iter(from.iter().chain(to).copied().filter(is_crossed));
-        for (link, ends) in &self.links {
-            if ends.iter().all(|it| route.contains(&&**it)) {
-                route.push(link);
-            }
-        }
-        route
-    }
-
-    /// Returns the reason why a cluster cannot have this placement.
-    pub(crate) fn validate(&self) -> Result<(), String> {
-        let names = self.names();
-        if !(1..=limits::NODES).contains(&self.nodes.len())
-            || names.len() > limits::DOMAINS
-            || self
-                .nodes
-                .iter()
-                .any(|it| it.domains.len() > limits::DOMAINS)
-        {
-            return Err(format!(
-                "there must be 1 to {} nodes, and at most {} names",
-                limits::NODES,
-                limits::DOMAINS
-            ));
-        }
-        for (index, name) in names.iter().enumerate() {
-            if Name::new(name).is_err() || *name == WORKSTATION {
-                return Err(format!(
-                    "\"{name}\" is not a valid name. Each node needs a name and a zone, in lowercase"
-                ));
-            }
-            if names[..index].contains(name) {
-                return Err(format!("{name} is the name of two things"));
-            }
-        }
-        let mut kinds = self.nodes.iter().flat_map(|it| it.domains.keys());
-        if let Some(kind) = kinds.find(|it| Name::new(it).is_err()) {
-            return Err(format!(
-                "\"{kind}\" is not a valid kind of domain, such as rack"
-            ));
-        }
-        for (link, [a, b]) in &self.links {
-            if a == b || ![a, b].iter().all(|it| self.zones().contains(&it.as_str())) {
-                return Err(format!("the link {link} must connect two zones of nodes"));
-            }
-        }
-        Ok(())
-    }
 }
 
+/// Returns the names sorted, each once.
 fn distinct<'a>(names: impl Iterator<Item = &'a String>) -> Vec<&'a str> {
-    let mut names = Vec::from_iter(names.map(String::as_str));
+    let mut names: Vec<_> = names.map(String::as_str).collect();
     names.sort_unstable();
     names.dedup();
     names

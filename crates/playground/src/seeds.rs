@@ -15,7 +15,7 @@ impl Seeds {
         (used..).map(|count| seed(owner, count))
     }
 
-    /// Uses the first of them.
+    /// Returns the first seed that an owner has not used yet, and counts it as used.
     pub(crate) fn take(&mut self, owner: &str) -> u64 {
         let used = Rc::make_mut(&mut self.0).entry(owner.into()).or_default();
         *used += 1;
@@ -23,7 +23,8 @@ impl Seeds {
     }
 }
 
-/// Returns the first of an owner's candidates for an address or a port that is not taken.
+/// Returns the first of an owner's candidates for an address or a port that is not taken, or
+/// `None` if a hundred in a row are.
 pub(crate) fn allocate<T>(
     owner: &str,
     candidate: impl Fn(u64) -> T,
@@ -32,10 +33,10 @@ pub(crate) fn allocate<T>(
     const ATTEMPTS: u64 = 100;
     (0..ATTEMPTS)
         .map(|count| candidate(seed(owner, count)))
-        .find(|it| !is_taken(it))
+        .find(|choice| !is_taken(choice))
 }
 
-/// Returns an IPv4 address that starts with the two numbers in `network`.
+/// Returns an IPv4 address that starts with the two numbers in `network`, such as `10.96`.
 pub(crate) fn address(network: &str, seed: u64) -> String {
     format!("{network}.{}.{}", 1 + seed / 250 % 9, 2 + seed % 250)
 }
@@ -52,7 +53,8 @@ pub(crate) fn seed(owner: &str, count: u64) -> u64 {
     fastrand::Rng::with_seed(hash(&format!("{count} {owner}"))).u64(..)
 }
 
-/// Returns a suffix such as that of a generated name, which follows from `seed`.
+/// Returns a suffix such as that of a generated name, which follows from `seed`. Its alphabet is
+/// that of `apimachinery/pkg/util/rand`, which has no vowels so that it spells no words.
 pub(crate) fn suffix(seed: u64, length: usize) -> String {
     const ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
     let mut generator = fastrand::Rng::with_seed(seed);

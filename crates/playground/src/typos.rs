@@ -1,4 +1,7 @@
 //! Tells a typo, which gets the real error, from a name that exists but is not simulated.
+//!
+//! Source: the help of kubectl 1.34 for the names, which are in `typos.yaml`. The errors are in the
+//! words of kubectl and of Cobra, its parser of arguments.
 
 use crate::error::Error;
 use crate::yaml::built_in;
@@ -8,51 +11,47 @@ use std::str::SplitWhitespace;
 use std::sync::LazyLock;
 use tsunagu_shell::is_slip;
 
-/// Returns one of the lists in `typos.yaml`.
+/// Returns one of the lists in `typos.yaml`. An unknown one is empty.
 pub(crate) fn real_names<'n>(list: &str) -> SplitWhitespace<'n> {
     static LISTS: LazyLock<BTreeMap<String, String>> =
         LazyLock::new(|| built_in(include_str!("typos.yaml")));
-    LISTS.get(list).map_or("", |it| it).split_whitespace()
+    LISTS
+        .get(list)
+        .map_or("", String::as_str)
+        .split_whitespace()
 }
 
-/// Rejects a subcommand or a flag, in Cobra's words. `path` is the full name of the built
-/// `command`.
+/// Rejects a subcommand or a flag: as not simulated if it may exist, and otherwise with the real
+/// error. `path` is the full name of the built `command`, such as `kubectl rollout undo`.
 pub(crate) fn unknown_argument(command: &Command, path: &str, word: &str) -> Error {
-    let options = real_names("options").filter(|_| path.starts_with("kubectl"));
-    let real = real_names(path).chain(options);
-    // clap splits `-i=true` and a negative number into letters.
-    let is_value = word
-        .strip_prefix('-')
-        .is_some_and(|it| it == "=" || it.parse::<u8>().is_ok());
-    if is_value || real.clone().any(|it| it == word) {
+    let mut real: Vec<_> = real_names(path).collect();
+    if path.starts_with("kubectl") {
+        real.extend(real_names("options"));
+    }
+    let may_be_valid = match word.strip_prefix('-') {
+        // clap splits `-i=true` and a negative number into letters.
+        Some(letter) => letter == "=" || letter.parse::<u8>().is_ok(),
+        // The real command may take more operands.
+        None => command.get_positionals().next().is_some(),
+    };
+    if may_be_valid || real.contains(&word) {
         return Error::not_simulated(format!("{path} {word}"));
     }
-    let usage = format!("See '{path} --help' for usage.");
-    let message = match word.strip_prefix('-') {
-        Some(name) if name.starts_with('-') => format!("unknown flag: {word}\n{usage}"),
-        Some(letter) => format!("unknown shorthand flag: '{letter}' in {word}\n{usage}"),
-        // The real command may take more operands.
-        None if command.get_positionals().next().is_some() => {
-            return Error::not_simulated(format!("{path} {word}"));
-        }
-        None if !path.contains(' ') => format!("unknown command \"{word}\" for \"{path}\""),
-        None if path.ends_with("create") || path.ends_with("apply") => {
-            format!("Unexpected args: [{word}]\nSee '{path} -h' for help and examples")
-        }
-        None => format!("unknown command \"{word}\"\nSee '{path} -h' for help and examples"),
-    };
-    let flags = command.get_arguments().filter_map(|it| it.get_long());
-    let flags = Vec::from_iter(flags.map(|it| format!("--{it}")));
-    let subcommands = command
+
+    let flags: Vec<_> = command
+        .get_arguments()
+        .filter_map(|argument| Some(format!("--{}", argument.get_long()?)))
+        .collect();
+    let candidates = command
         .get_subcommands()
-        .flat_map(|it| it.get_all_aliases().chain([it.get_name()]));
-    Error::client(message).suggest(
-        word,
-        subcommands.chain(flags.iter().map(|it| &**it)).chain(real),
-    )
+        .flat_map(|verb| verb.get_all_aliases().chain([verb.get_name()]))
+        .chain(flags.iter().map(String::as_str))
+        .chain(real);
+    Error::client(unknown_argument_message(path, word)).suggest(word, candidates)
 }
 
-/// Rejects the value of a flag of kubectl that takes only a few.
+/// Rejects the value of a flag of kubectl that takes only a few. A flag that is not listed here
+/// takes a boolean.
 pub(crate) fn unknown_value(flag: &str, value: &str) -> Error {
     let (real, message) = match flag {
         "--cascade" => (
@@ -76,7 +75,10 @@ pub(crate) fn unknown_value(flag: &str, value: &str) -> Error {
             ),
         ),
     };
-    if real.split(' ').any(|it| it.eq_ignore_ascii_case(value)) {
+    if real
+        .split(' ')
+        .any(|choice| choice.eq_ignore_ascii_case(value))
+    {
         return Error::not_simulated(format!("{flag}={value}"));
     }
     Error::client(message).suggest(value, real.split(' '))
@@ -84,10 +86,12 @@ pub(crate) fn unknown_value(flag: &str, value: &str) -> Error {
 
 /// Fails unless kubectl has this argument of `-o`. Only `get` has tables.
 pub(crate) fn check_format(output: &str, has_tables: bool) -> Result<(), Error> {
-    let is_table = |it: &str| it == "wide" || it.starts_with("custom");
-    let real = Vec::from_iter(real_names("formats").filter(|it| has_tables || !is_table(it)));
+    let is_table = |format: &str| format == "wide" || format.starts_with("custom");
+    let real: Vec<_> = real_names("formats")
+        .filter(|format| has_tables || !is_table(format))
+        .collect();
     let name = output.split('=').next().unwrap_or_default();
-    if name.is_empty() || real.iter().any(|it| it.eq_ignore_ascii_case(name)) {
+    if name.is_empty() || real.iter().any(|format| format.eq_ignore_ascii_case(name)) {
         return Ok(());
     }
     let message = format!(
@@ -99,21 +103,36 @@ pub(crate) fn check_format(output: &str, has_tables: bool) -> Result<(), Error> 
 
 /// Returns what was meant if `name` is a typo of a utility or of one of the `programs`.
 pub(crate) fn correct_program(name: &str, programs: &[&'static str]) -> Option<String> {
-    if programs.contains(&"kubectl") && real_names("verbs").any(|it| it == name) {
+    if programs.contains(&"kubectl") && real_names("verbs").any(|verb| verb == name) {
         return Some(format!("kubectl {name}"));
     }
     let half_width: String = name.chars().map(to_half_width).collect();
     if half_width != name {
         return Some(half_width);
     }
+    // A whole command line in quotes needs a shell to split it.
     if name.trim().contains(' ') {
         return Some(format!("sh -c '{name}'"));
     }
+
     let mut known = programs.iter().copied().chain(tsunagu_shell::utilities());
-    let meant = known.find(|it| is_slip(&name.to_ascii_lowercase(), it))?;
-    real_names("programs")
-        .all(|it| it != name)
-        .then(|| meant.into())
+    let meant = known.find(|program| is_slip(&name.to_ascii_lowercase(), program))?;
+    let is_real = real_names("programs").any(|program| program == name);
+    (!is_real).then(|| meant.into())
+}
+
+/// Returns the real error for a flag or a subcommand that the command at `path` does not have.
+fn unknown_argument_message(path: &str, word: &str) -> String {
+    let usage = format!("See '{path} --help' for usage.");
+    match word.strip_prefix('-') {
+        Some(name) if name.starts_with('-') => format!("unknown flag: {word}\n{usage}"),
+        Some(letter) => format!("unknown shorthand flag: '{letter}' in {word}\n{usage}"),
+        None if !path.contains(' ') => format!("unknown command \"{word}\" for \"{path}\""),
+        None if path.ends_with("create") || path.ends_with("apply") => {
+            format!("Unexpected args: [{word}]\nSee '{path} -h' for help and examples")
+        }
+        None => format!("unknown command \"{word}\"\nSee '{path} -h' for help and examples"),
+    }
 }
 
 /// Returns the ASCII for what a Japanese input method types in its place, such as `k` for `ｋ`.

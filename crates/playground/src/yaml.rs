@@ -1,7 +1,7 @@
 //! Reads and writes files with one YAML document.
 
 use serde::de::DeserializeOwned;
-use serde_path_to_error::Segment;
+use serde_path_to_error::{Path, Segment};
 use tsunagu_manifests::{FieldPath, json};
 
 /// Parses a document. An error has the line and the reason.
@@ -11,18 +11,12 @@ pub(crate) fn parse<T: DeserializeOwned>(text: &str) -> Result<T, String> {
         return Err("expected one YAML document".into());
     };
     serde_path_to_error::deserialize(document.value.take()).map_err(|error| {
-        let path = error
-            .path()
-            .iter()
-            .fold(FieldPath::default(), |path, it| match it {
-                Segment::Seq { index } => path.index(*index),
-                key => path.key(&key.to_string()),
-            });
-        format!("line {}: {}", document.line_of(&path), error.inner())
+        let line = document.line_of(&field_path(error.path()));
+        format!("line {line}: {}", error.inner())
     })
 }
 
-/// Parses one of this crate's own files.
+/// Parses one of this crate's own files, and panics if it is not valid.
 pub(crate) fn built_in<T: DeserializeOwned>(text: &str) -> T {
     parse(text).expect("the file is valid")
 }
@@ -30,5 +24,13 @@ pub(crate) fn built_in<T: DeserializeOwned>(text: &str) -> T {
 /// Writes a document, without folding long lines.
 pub(crate) fn print(value: &impl serde::Serialize) -> Result<String, String> {
     let options = serde_saphyr::ser_options! { folded_wrap_chars: usize::MAX };
-    serde_saphyr::to_string_with_options(value, options).map_err(|it| it.to_string())
+    serde_saphyr::to_string_with_options(value, options).map_err(|error| error.to_string())
+}
+
+fn field_path(path: &Path) -> FieldPath {
+    path.iter()
+        .fold(FieldPath::default(), |parent, segment| match segment {
+            Segment::Seq { index } => parent.index(*index),
+            key => parent.key(&key.to_string()),
+        })
 }
