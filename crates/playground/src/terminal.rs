@@ -1,6 +1,8 @@
 //! The reader's terminal: a shell on the workstation, which also has `kubectl`, `sim` and `ssh`.
 
 mod complete;
+mod sim;
+mod ssh;
 mod workstation;
 
 use crate::cluster::Cluster;

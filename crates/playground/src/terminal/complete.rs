@@ -1,7 +1,8 @@
 //! Completes the word that is being typed.
 
 use super::Terminal;
-use super::workstation::{PROGRAMS, Sim};
+use super::sim::Sim;
+use super::workstation::PROGRAMS;
 use crate::kubectl::args::Kubectl;
 use crate::runtime::Place;
 use crate::store::Kind;
