@@ -301,7 +301,7 @@ impl Session {
         let is_change = is_accepted && self.record(input).is_change;
         self.rewound = rewound.filter(|_| !is_final && !is_change && self.steps_done() == steps);
         if self.terminal.cluster.changes() != changes {
-            self.pass_time(|terminal| terminal.catch_up(changes));
+            self.pass_time(|terminal| terminal.catch_up_if_changed(changes));
         }
         is_accepted
     }
