@@ -5,7 +5,7 @@ mod proposal;
 mod secrets;
 mod verify;
 
-use crate::challenge::{Challenge, ScriptStep, data};
+use crate::challenge::{Challenge, ScriptStep, data, loss};
 use crate::cluster::{Cluster, PodFile};
 use crate::terminal::{Output, Terminal};
 use crate::{Input, Progress, Status, limits, packing};
@@ -167,7 +167,7 @@ impl Session {
                 .unwrap_or_default();
             if self.challenge.is_free_play() {
                 let loss =
-                    data::storage_loss(&self.before_change().cluster, &self.terminal.cluster);
+                    loss::storage_loss(&self.before_change().cluster, &self.terminal.cluster);
                 return Progress {
                     loss: loss.map(|loss| loss.get(self.terminal.lang()).into()),
                     ..Progress::default()

@@ -1,0 +1,122 @@
+//! Says which data has been lost, and how: in a challenge that of its `data`, and in free play
+//! whatever the cluster has destroyed.
+
+use super::data::{files_named, has_copy, is_updated_table, main_file, originals, valuable_files};
+use crate::cluster::Cluster;
+use tsunagu_databases::has_rows;
+use tsunagu_i18n::{Text, localized};
+use tsunagu_model::cluster::{Damage, Volume, VolumeId, VolumePhase};
+use tsunagu_shell::{Data, Inode};
+
+/// Describes how the files with these names in `start` were destroyed, unless each has a copy
+/// `now`.
+pub(super) fn data_loss(start: &Cluster, now: &Cluster, names: &[String]) -> Option<Text> {
+    let mut losses = Vec::new();
+    for name in names {
+        for original in originals(start, name) {
+            losses.extend(file_loss(start, now, name, original));
+        }
+    }
+    losses.dedup();
+    losses.into_iter().reduce(|all, next| all.and(&next))
+}
+
+/// Describes the first file that the cluster has lost since `before`, together with its PV or its
+/// snapshot. What a command in a container deletes is meant to go, and does not count.
+pub(crate) fn storage_loss(before: &Cluster, now: &Cluster) -> Option<Text> {
+    let mut volumes = now.world().volumes();
+    volumes
+        .find_map(|(id, volume)| volume_loss(before, now, id, volume))
+        .or_else(|| snapshot_loss(before, now))
+}
+
+/// Describes how one file of `start` was destroyed, unless it survives somewhere.
+fn file_loss(start: &Cluster, now: &Cluster, name: &str, original: &Data) -> Option<Text> {
+    let mut volumes = now.world().volumes();
+    let home = volumes.find(|(id, _)| files_named(start.contents(*id), name).contains(&original));
+
+    // A copy does not help while the corrupt original is still bound.
+    let uses_corrupt_original = home
+        .is_some_and(|(_, volume)| volume.damage().is_some() && volume.phase == VolumePhase::Bound);
+    if !uses_corrupt_original && (has_copy(now, original) || is_updated_table(now, name, original))
+    {
+        return None;
+    }
+    Some(describe(now, name, original, home))
+}
+
+/// Describes a file of a PV that has become corrupt, or has been destroyed or emptied.
+fn volume_loss(before: &Cluster, now: &Cluster, id: VolumeId, volume: &Volume) -> Option<Text> {
+    let earlier_damage = before.world().volume(id).and_then(Volume::damage);
+    if earlier_damage.is_some() || before.is_destroyed(id) {
+        return None;
+    }
+    let (name, file) = if volume.damage().is_some() {
+        main_file(now.contents(id)?)?
+    } else if now.is_destroyed(id) {
+        file_without_copy(now.contents(id)?, now)?
+    } else if was_emptied_by_cluster(before, now, id) {
+        file_without_copy(before.contents(id)?, now)?
+    } else {
+        return None;
+    };
+    Some(describe(now, &name, file, Some((id, volume))))
+}
+
+/// Returns whether a kubelet or the recycler has deleted all files of a PV. They do so only after a
+/// request to the API server, which sets them apart from the reader's own `rm`.
+fn was_emptied_by_cluster(before: &Cluster, now: &Cluster, id: VolumeId) -> bool {
+    now.has_requests_since(before)
+        && now.contents(id) != before.contents(id)
+        && now.contents(id).and_then(main_file).is_none()
+}
+
+/// Describes a file whose last copy was in a snapshot that has been deleted.
+fn snapshot_loss(before: &Cluster, now: &Cluster) -> Option<Text> {
+    let (name, file) = before
+        .snapshots()
+        .filter(|old| now.snapshots().all(|new| new.contents != old.contents))
+        .find_map(|deleted| file_without_copy(deleted.contents?, now))?;
+    Some(describe(now, &name, file, None))
+}
+
+/// Returns the first of the [`valuable_files`] below a directory of which a cluster has no copy.
+fn file_without_copy<'a>(root: &'a Inode, cluster: &Cluster) -> Option<(String, &'a Data)> {
+    let mut files = valuable_files(root).into_iter();
+    files.find(|(_, file)| !has_copy(cluster, file))
+}
+
+/// Says that a file is lost, and what has happened to its PV if it was on one.
+fn describe(now: &Cluster, name: &str, file: &Data, volume: Option<(VolumeId, &Volume)>) -> Text {
+    let Text { ja, en } = if has_rows(file) {
+        localized!("テーブル {name}", "the table {name}")
+    } else {
+        localized!("{name}", "{name}")
+    };
+    let Some((id, volume)) = volume else {
+        return localized!(
+            "{ja} の唯一のコピーが失われた。",
+            "The only copy of {en} is gone."
+        );
+    };
+
+    let volume_name = &volume.spec.name;
+    match volume.damage() {
+        _ if now.is_destroyed(id) => localized!(
+            "PV {volume_name} のディスクが、{ja} ごと削除された。",
+            "The disk of PV {volume_name} was deleted, and {en} with it."
+        ),
+        Some(Damage::DetachedWhileMounted) => localized!(
+            "Pod の書き込み中に PV {volume_name} がデタッチされたため、{ja} は壊れているおそれがある。",
+            "PV {volume_name} was detached while a pod was writing to it, so {en} may be corrupt."
+        ),
+        Some(Damage::ConcurrentWriters) => localized!(
+            "2 つの Pod が PV {volume_name} に同時に書き込んだため、{ja} は壊れているおそれがある。",
+            "Two pods wrote to PV {volume_name} at once, so {en} may be corrupt."
+        ),
+        None => localized!(
+            "PV {volume_name} で、{ja} が削除されたか、上書きされた。",
+            "On PV {volume_name}, {en} was deleted or overwritten."
+        ),
+    }
+}
