@@ -1,10 +1,16 @@
 //! A session together with what the reader has typed, which no rewind takes back.
+//!
+//! The text in the editor is a draft until the next input, before which it is saved as a file. If a
+//! command then changes that file, the draft is kept but ends there, so that an undo restores it.
 
 use crate::runtime::editor;
 use crate::session::Session;
 use crate::{Input, limits};
 use std::collections::BTreeMap;
 use tsunagu_protocol::{Draft, Drafts};
+
+/// The text of each file, by its name.
+type FileTexts = BTreeMap<String, String>;
 
 /// Everything that the reader has done in one challenge.
 #[derive(Clone)]
@@ -56,21 +62,6 @@ impl Workspace {
         files
     }
 
-    /// Returns the drafts that differ from these files. That of a file outside the home directory
-    /// counts only while the file is open.
-    fn unsaved(&self, files: &BTreeMap<String, String>) -> Vec<(String, String)> {
-        let count = self.session.depth();
-        let is_unsaved = |(name, draft): &(&String, &Draft)| match files.get(*name) {
-            _ if draft.until.is_some_and(|it| it <= count) => false,
-            Some(text) => **text != *draft.text,
-            None => !name.contains(":/") && !self.session.is_withheld(name),
-        };
-        let drafts = self.drafts.iter().filter(is_unsaved);
-        drafts
-            .map(|(name, it)| (name.clone(), it.text.to_string()))
-            .collect()
-    }
-
     /// Replaces the draft of a file, which need not exist. The next command saves it.
     pub fn edit(&mut self, name: &str, text: &str) {
         self.drafts.insert(name.into(), Draft::new(text));
@@ -78,65 +69,52 @@ impl Workspace {
 
     /// Saves the drafts, and adds an input to the session. The draft of the
     /// [edited file](crate::Terminal::edited_file) is saved only when the editor is closed.
-    /// Returns `false` if the input was left out, because the session is full or a draft was refused.
+    /// Returns `false` if the input was left out, because the session is full or a draft was
+    /// refused.
     pub fn submit(&mut self, input: Input) -> bool {
         let edited = self.session.terminal().edited_file().map(str::to_owned);
-        let mut is_closing = input == Input::EndOfFile;
-        if let Input::Run(line) = &input {
-            is_closing = editor::saves(line);
-            if let Some(name) = edited.as_ref().filter(|_| line.trim() == editor::DISCARD) {
-                // What was typed before it was opened is in the file.
-                let saved = self.session.terminal().files().remove(name);
-                if let Some(text) = saved.filter(|_| self.drafts.contains_key(name)) {
-                    self.edit(name, &text);
-                }
-            }
+        if let (Some(name), Input::Run(line)) = (&edited, &input)
+            && line.trim() == editor::DISCARD
+        {
+            self.discard_draft(name);
         }
-        let (mut before, count) = (self.session.terminal().files(), self.session.depth());
-        let mut saves = self.unsaved(&before);
-        if input != Input::Interrupt && saves.iter().any(|it| it.1.len() > limits::FILE_BYTES) {
+
+        let mut files = self.session.terminal().files();
+        let Some(saves) = self.saves_for(&input, &files) else {
             return false;
-        }
-        saves.retain(|it| {
-            input != Input::Interrupt && (is_closing || Some(&it.0) != edited.as_ref())
-        });
-        before.extend(saves.clone());
+        };
+        files.extend(saves.clone());
+
+        let depth = self.session.depth();
         if !self.session.save_and_push(saves, input) {
             return false;
         }
-        if self.session.is_rewound() {
-            return true;
-        }
-
-        let (after, end) = (
-            self.session.terminal().files(),
-            self.session.entries().len(),
-        );
-        self.drafts.retain(|name, draft| {
-            if draft.until.is_none_or(|it| it > count) {
-                let is_saved = before.get(name).is_some_and(|it| **it == *draft.text);
-                draft.until = (is_saved && before.get(name) != after.get(name)).then_some(end);
-            }
+        // An input that has only read after a rewind will be dropped, and must not end a draft.
+        if !self.session.is_rewound() {
+            self.end_overwritten_drafts(&files, depth);
             // The program that was waiting for this file has taken it.
-            draft.until.is_none() || Some(name) != edited.as_ref()
-        });
+            self.drafts
+                .retain(|name, draft| draft.until.is_none() || Some(name) != edited.as_ref());
+        }
         true
     }
 
-    /// Returns the session up to the current moment with the drafts saved, and whether it has them all.
+    /// Returns the session up to the current moment with the drafts saved, and whether it has them
+    /// all.
     #[must_use]
     pub fn with_drafts(&self) -> (Session, bool) {
         let mut session = self.session.clone();
-        let drafts = self.unsaved(&session.terminal().files()).into_iter();
-        let is_complete = drafts
-            .filter(|(name, text)| text.len() > limits::FILE_BYTES || !session.save(name, text))
-            .count()
-            == 0;
+        let mut is_complete = true;
+        for (name, text) in self.unsaved(&session.terminal().files()) {
+            if text.len() > limits::FILE_BYTES || !session.save(&name, &text) {
+                is_complete = false;
+            }
+        }
         session.truncate();
         (session, is_complete)
     }
 
-    /// Makes a link.
+    /// Returns a link to the current moment. What is undone is left out.
     #[must_use]
     pub fn link(&self) -> Link {
         let (session, is_complete) = self.with_drafts();
@@ -146,4 +124,72 @@ impl Workspace {
             is_complete,
         }
     }
+
+    /// Returns the name and the text of each draft that differs from these files.
+    fn unsaved(&self, files: &FileTexts) -> Vec<(String, String)> {
+        let depth = self.session.depth();
+        let is_unsaved = |name: &str, draft: &Draft| match files.get(name) {
+            _ if has_ended(draft, depth) => false,
+            Some(text) => **text != *draft.text,
+            // A file named `HOST:PATH` is outside the home directory, and counts only while open.
+            None => !name.contains(":/") && !self.session.is_withheld(name),
+        };
+        self.drafts
+            .iter()
+            .filter(|(name, draft)| is_unsaved(name, draft))
+            .map(|(name, draft)| (name.clone(), draft.text.to_string()))
+            .collect()
+    }
+
+    /// Returns the drafts to save before an input, or `None` if one is too large.
+    fn saves_for(&self, input: &Input, files: &FileTexts) -> Option<Vec<(String, String)>> {
+        let closes_editor = match input {
+            // Ctrl-C must work whatever the drafts are.
+            Input::Interrupt => return Some(Vec::new()),
+            Input::EndOfFile => true,
+            Input::Run(line) => editor::saves(line),
+            Input::Click(_) | Input::Save(..) => false,
+        };
+        let mut saves = self.unsaved(files);
+        if saves
+            .iter()
+            .any(|(_, text)| text.len() > limits::FILE_BYTES)
+        {
+            return None;
+        }
+        if !closes_editor {
+            let edited = self.session.terminal().edited_file();
+            saves.retain(|(name, _)| Some(name.as_str()) != edited);
+        }
+        Some(saves)
+    }
+
+    /// Resets the draft of the edited file. What was typed before it was opened is in the file.
+    fn discard_draft(&mut self, name: &str) {
+        if self.drafts.contains_key(name)
+            && let Some(saved) = self.session.terminal().files().get(name)
+        {
+            self.edit(name, saved);
+        }
+    }
+
+    /// Ends each draft whose file the last input has changed. `before` has the files that this
+    /// input found, and `depth` is the [`Session::depth`] before they were saved.
+    fn end_overwritten_drafts(&mut self, before: &FileTexts, depth: usize) {
+        let after = self.session.terminal().files();
+        let end = self.session.entries().len();
+        for (name, draft) in &mut self.drafts {
+            // An end beyond `depth` belongs to entries that this input has replaced.
+            if !has_ended(draft, depth) {
+                let was_saved = before.get(name).is_some_and(|text| **text == *draft.text);
+                let is_overwritten = was_saved && before.get(name) != after.get(name);
+                draft.until = is_overwritten.then_some(end);
+            }
+        }
+    }
+}
+
+/// Returns whether one of the first `depth` entries has overwritten a draft.
+fn has_ended(draft: &Draft, depth: usize) -> bool {
+    draft.until.is_some_and(|until| until <= depth)
 }
