@@ -1,6 +1,10 @@
 //! Turns a session into the setup of a new challenge, or into the solution of its own.
+//!
+//! Both are first tried without the commands that only read. Whether a command mattered is a guess,
+//! so the result is run, and all commands are kept if it differs.
 
-use super::{Entry, Session, proposal};
+use super::proposal::Goal;
+use super::{Entry, Session};
 use crate::placement::WORKSTATION;
 use crate::{Challenge, ControlKey, Input, ScriptStep, Status, Terminal, yaml};
 use serde::Serialize;
@@ -9,8 +13,16 @@ use tsunagu_i18n::localized;
 use tsunagu_model::time::Millis;
 use tsunagu_protocol::challenge_file;
 
+/// Which of a session's commands are written down.
+#[derive(Clone, Copy, PartialEq)]
+enum Detail {
+    /// Those that did more than read.
+    Concise,
+    Complete,
+}
+
 /// Runs steps as it writes them down.
-struct Script {
+struct Recorder {
     terminal: Terminal,
     steps: Vec<ScriptStep>,
 }
@@ -23,39 +35,67 @@ impl Session {
     /// As for [`Challenge::parse`] and [`Challenge::start`], such as for a file that is too large.
     pub fn draft_challenge(&self) -> Result<String, String> {
         let lang = self.terminal.lang();
-        let mut source = String::new();
-        for is_concise in [true, false] {
-            source = self.draft(is_concise)?;
-            let start = Challenge::parse(&source).and_then(|it| it.start(lang));
-            match start {
-                Ok(start) if is_same(&start, &self.terminal) => return Ok(source),
-                Err(error) if !is_concise => return Err(error),
-                _ => {}
-            }
+        let starts_here = |source: &str| -> Result<bool, String> {
+            let start = Challenge::parse(source)?.start(lang)?;
+            Ok(is_same_state(&start, &self.terminal))
+        };
+
+        let concise = self.challenge_file(Detail::Concise)?;
+        if starts_here(&concise).unwrap_or(false) {
+            return Ok(concise);
         }
+        let complete = self.challenge_file(Detail::Complete)?;
+        if starts_here(&complete)? {
+            return Ok(complete);
+        }
+
         let warning = localized!(
             "# この setup では元のクラスターを正確には再現できない。開始時の状態を確認しよう。\n",
             "# This setup does not reproduce your cluster exactly. Check how it starts.\n"
         );
-        Ok(format!("{}{source}", warning.get(lang)))
+        Ok(format!("{}{complete}", warning.get(lang)))
     }
 
-    fn draft(&self, is_concise: bool) -> Result<String, String> {
+    /// Returns a challenge file with the inputs so far as its `solution`. The rest of its text
+    /// stays.
+    ///
+    /// # Errors
+    /// As for [`Challenge::parse`]. The file must have its keys at the start of its lines.
+    pub fn record_solution(&self, source: &str) -> Result<String, String> {
+        let steps = |detail| self.write_down(self.origin().clone(), detail).steps;
+        let mut solution = steps(Detail::Concise);
+        if !self.play(&solution).progress().is_solved() {
+            solution = steps(Detail::Complete);
+        }
+
+        let solution = section("solution", &solution)?;
+        let text = challenge_file::replace_section(source, "solution", &solution);
+        Challenge::parse(&text)?;
+        Ok(text)
+    }
+
+    /// Returns a challenge whose setup is that of the session's own, and then the session's inputs.
+    fn challenge_file(&self, detail: Detail) -> Result<String, String> {
         let (base, lang) = (self.challenge(), self.terminal.lang());
-        let (mut files, mut setup) = (base.files.clone(), base.setup.clone());
-        let mut script = self.script(base.start(lang)?, is_concise);
-        script.log_out();
-        for step in script.steps {
+        let mut recorder = self.write_down(base.start(lang)?, detail);
+        recorder.log_out();
+
+        let mut files = base.files.clone();
+        let mut setup = base.setup.clone();
+        for step in recorder.steps {
             match step {
                 ScriptStep::Save { file, text }
-                    if is_concise && self.is_new_file(&file) && !files.contains_key(&file) =>
+                    if detail == Detail::Concise
+                        && self.is_created_in_editor(&file)
+                        && !files.contains_key(&file) =>
                 {
                     files.insert(file, text);
                 }
                 step => setup.push(step),
             }
         }
-        let (data, checks) = proposal::propose(self, &script.terminal.cluster);
+
+        let goal = Goal::propose(self, &recorder.terminal.cluster);
         let head = localized!(
             "title: >-\n  自作のチャレンジ\n\
              description: >-\n  データを失わずに、アプリを復旧させよう。\nhints: []\n",
@@ -63,61 +103,49 @@ impl Session {
              description: >-\n  Get the app running again, without losing its data.\nhints: []\n"
         );
         let sections = [
-            section("data", &data),
-            section("checks", &checks),
-            section("scenario", &base.scenario),
-            section("placement", &base.placement),
-            section("platformClasses", &base.platform_classes),
-            section("setup", &setup),
-            section("files", &files),
+            head.get(lang).to_owned(),
+            section("data", &goal.data)?,
+            section("checks", &goal.checks)?,
+            section("scenario", &base.scenario)?,
+            section("placement", &base.placement)?,
+            section("platformClasses", &base.platform_classes)?,
+            section("setup", &setup)?,
+            section("files", &files)?,
         ];
-        [Ok(head.get(lang).to_owned())]
-            .into_iter()
-            .chain(sections)
-            .collect()
+        Ok(sections.concat())
     }
 
     /// Returns whether the reader has created a file in the editor, and not with a command.
-    fn is_new_file(&self, name: &str) -> bool {
-        let first = self
-            .entries()
-            .iter()
-            .find(|it| it.after.files().contains_key(name));
-        first.is_some_and(|it| {
-            matches!(it.input, Input::Save(..)) && !it.before.files().contains_key(name)
-        })
+    fn is_created_in_editor(&self, name: &str) -> bool {
+        let has_file = |terminal: &Terminal| terminal.files().contains_key(name);
+        let first = self.entries().iter().find(|entry| has_file(&entry.after));
+        first
+            .is_some_and(|entry| matches!(entry.input, Input::Save(..)) && !has_file(&entry.before))
     }
 
-    /// Returns a challenge file with the inputs so far as its `solution`. The rest of its text stays.
-    ///
-    /// # Errors
-    /// As for [`Challenge::parse`]. The file must have its keys at the start of its lines.
-    pub fn record_solution(&self, source: &str) -> Result<String, String> {
-        let steps = |is_concise| self.script(self.origin().clone(), is_concise).steps;
-        let solution = Some(steps(true)).filter(|it| self.play(it).progress().is_solved());
-        let solution = section("solution", &solution.unwrap_or_else(|| steps(false)))?;
-        let text = challenge_file::replace_section(source, "solution", &solution);
-        Challenge::parse(&text).map(|_| text)
-    }
-
-    fn script(&self, terminal: Terminal, is_concise: bool) -> Script {
-        let mut script = Script {
-            terminal,
+    /// Repeats the entries on another terminal, each at its original time.
+    fn write_down(&self, start: Terminal, detail: Detail) -> Recorder {
+        let mut recorder = Recorder {
+            terminal: start,
             steps: Vec::new(),
         };
         for entry in self.entries() {
-            if !(matches!(entry.input, Input::Save(..)) || is_concise && entry.only_reads()) {
-                script.catch_up(&entry.before);
-                script.push(entry.input.clone());
+            // Only the last version of a file before a command is saved, by `catch_up`.
+            let is_save = matches!(entry.input, Input::Save(..));
+            if is_save || (detail == Detail::Concise && entry.only_reads()) {
+                continue;
             }
+            recorder.catch_up(&entry.before);
+            recorder.push(entry.input.clone());
         }
-        script.catch_up(&self.terminal);
-        script
+        recorder.catch_up(&self.terminal);
+        recorder
     }
 }
 
 impl Entry {
-    /// A command that prints nothing is taken to change its shell, as `cd` and `export` do.
+    /// Returns whether it seems to have had no effect. A command that prints nothing is taken to
+    /// change its shell, as `cd` and `export` do.
     fn only_reads(&self) -> bool {
         self.is_command
             && !self.is_change
@@ -127,8 +155,9 @@ impl Entry {
     }
 }
 
-impl Script {
+impl Recorder {
     fn push(&mut self, input: Input) {
+        // At the workstation's prompt, a plain line reads better than a second shell.
         let input = match input {
             Input::Click(line) if self.terminal.prompt() == "$" => Input::Run(line),
             input => input,
@@ -154,6 +183,7 @@ impl Script {
         if wait > 0 {
             self.push(Input::Click(format!("sleep {}", wait as f64 / 1000.0)));
         }
+
         let files = self.terminal.files();
         for (name, text) in target.files() {
             if files.get(&name) != Some(&text) {
@@ -183,12 +213,16 @@ fn section(key: &str, value: &impl Serialize) -> Result<String, String> {
     yaml::print(&BTreeMap::from([(key, value)]))
 }
 
-/// Returns whether two terminals have the same cluster, and the same files on its machines.
-fn is_same(a: &Terminal, b: &Terminal) -> bool {
-    let state = |it: &Terminal| {
-        let mut disks = it.cluster.runtime.disks.clone();
+/// Returns whether two terminals have the same cluster, and the same files on its machines and in
+/// the editor. The rest of the workstation may differ.
+fn is_same_state(first: &Terminal, second: &Terminal) -> bool {
+    let cluster_disks = |terminal: &Terminal| {
+        let mut disks = terminal.cluster.runtime.disks.clone();
         disks.remove(WORKSTATION);
-        (disks, it.cluster.store.version, it.files())
+        disks
     };
-    a.cluster.world() == b.cluster.world() && state(a) == state(b)
+    first.cluster.world() == second.cluster.world()
+        && first.cluster.store.version == second.cluster.store.version
+        && cluster_disks(first) == cluster_disks(second)
+        && first.files() == second.files()
 }
