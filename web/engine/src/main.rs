@@ -14,9 +14,13 @@ thread_local! {
 /// Takes an encoded request, and calls `post` with each encoded reply.
 #[wasm_bindgen]
 pub fn respond(request: JsValue, post: &Function) {
-    let post = |reply: Reply| drop(post.call1(&JsValue::NULL, &Bincode::encode(reply)));
+    let send = |reply: Reply| {
+        // If posting fails, there is no other way to tell the page.
+        let _ = post.call1(&JsValue::NULL, &Bincode::encode(reply));
+    };
     let request = Bincode::decode(request);
-    post(ENGINE.with_borrow_mut(|it| it.respond(request, |stage| post(Reply::Stage(stage)))));
+    let on_stage = |stage| send(Reply::Stage(stage));
+    send(ENGINE.with_borrow_mut(|engine| engine.respond(request, on_stage)));
 }
 
 fn main() {}

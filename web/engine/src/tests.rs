@@ -3,7 +3,10 @@
 mod picture;
 
 use super::*;
+use crate::share::packed;
 use std::cell::Cell;
+use tsunagu_i18n::Lang;
+use tsunagu_protocol::{Change, Input, Opening, Start, Update};
 
 fn opening(start: &str) -> Opening {
     Opening {
@@ -43,7 +46,7 @@ fn a_replay_reports_its_stages_and_stops_before_one() {
                 stop_at,
                 ..opening("example")
             },
-            |it| stage.set(it),
+            |number| stage.set(number),
         );
         assert_eq!((stage.get(), update.view.input_count), (last_stage, inputs));
         // Its steps would replace the saved ones.
@@ -97,7 +100,7 @@ fn a_secret_is_found_however_it_is_written() {
         );
         let reply = engine.respond(Request::Share { with_steps: true }, drop);
         assert!(
-            matches!(reply, Reply::Shared(it) if it.has_secret == expected),
+            matches!(reply, Reply::Shared(shared) if shared.has_secret == expected),
             "{keys} {line}"
         );
     }
@@ -112,7 +115,7 @@ fn sharing_names_the_files_that_the_editor_does_not_show() {
     let mut engine = Engine::default();
     assert!(engine.open(opening(&start), drop).1.files.is_empty());
     let reply = engine.respond(Request::Share { with_steps: false }, drop);
-    assert!(matches!(reply, Reply::Shared(it) if it.files == ".hidden, deleted, fix"));
+    assert!(matches!(reply, Reply::Shared(shared) if shared.files == ".hidden, deleted, fix"));
 }
 
 #[test]

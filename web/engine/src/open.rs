@@ -1,0 +1,134 @@
+//! Starts a challenge, and replays the work that a link or the page has kept of it.
+
+use crate::text::Text;
+use crate::view::{self, clip};
+use crate::{Engine, MESSAGE_LENGTH, Refusal};
+use std::rc::Rc;
+use tsunagu_figures::terminal::storage_cluster;
+use tsunagu_i18n::Lang;
+use tsunagu_playground::packing::unpack;
+use tsunagu_playground::{Challenge, Session, TEMPLATE, Terminal, Workspace};
+use tsunagu_protocol::{Drafts, Input, Opening, Permalink, Start, Task, Update};
+
+impl Engine {
+    /// Replaces the session. A challenge that does not start is shown as an empty cluster, with its
+    /// error, and every change of it is refused.
+    pub(crate) fn open(&mut self, opening: Opening, on_stage: impl Fn(usize)) -> (Task, Update) {
+        let lang = Lang::from_tag(&opening.lang);
+        let is_preview = matches!(opening.start, Start::Preview(_));
+        self.source = source_for_links(&opening.start);
+
+        let (mut task, update) = match start(&opening, self.source.as_deref(), lang) {
+            Ok(session) => {
+                let mut task = view::task(&session);
+                task.has_started = true;
+                if is_preview && let Err(problem) = session.verify() {
+                    task.error = Some(clip(problem.get(lang), MESSAGE_LENGTH));
+                }
+                (task, self.resume(session, opening, on_stage))
+            }
+            Err(refusal) => self.show_stopped(refusal, opening.drafts, lang),
+        };
+        if is_preview {
+            task.source = self.source.clone();
+        }
+        (task, update)
+    }
+
+    /// Continues a new session with the steps and the drafts of an opening. Steps that cannot be
+    /// replayed are rejected as a whole.
+    fn resume(
+        &mut self,
+        mut session: Session,
+        opening: Opening,
+        on_stage: impl Fn(usize),
+    ) -> Update {
+        let mut is_rejected = false;
+        if !opening.steps.is_empty() {
+            let proceeds = |stage| {
+                on_stage(stage);
+                opening.stop_at != Some(stage)
+            };
+            match session.clone().replay(&opening.steps, proceeds) {
+                Some(replayed) => session = replayed,
+                None => is_rejected = true,
+            }
+        }
+
+        let workspace = Workspace::new(session, opening.drafts);
+        let update = Update {
+            is_rejected,
+            ..view::update(&workspace, workspace.session())
+        };
+        self.workspace = Ok(workspace);
+        update
+    }
+
+    /// Shows an empty cluster without keeping it, since its steps would replace the saved ones.
+    fn show_stopped(&mut self, refusal: Refusal, drafts: Drafts, lang: Lang) -> (Task, Update) {
+        let session = Session::start(include_str!("stopped.yaml"), lang).expect("it starts");
+        let task = Task {
+            error: Some(clip(&refusal.0, MESSAGE_LENGTH)),
+            has_started: false,
+            ..view::task(&session)
+        };
+        self.workspace = Err(refusal);
+
+        let workspace = Workspace::new(session, drafts);
+        (task, view::update(&workspace, workspace.session()))
+    }
+}
+
+/// Returns a built-in challenge after these command lines, for a page that is rendered at build
+/// time.
+///
+/// # Panics
+/// If there is no challenge with this name.
+#[must_use]
+pub fn prerender(name: &str, lines: &[&str], lang: Lang) -> (Task, Update) {
+    let mut session = start_named(name, lang).expect(name);
+    for &line in lines {
+        session.push(Input::Run(line.into()));
+    }
+    let workspace = Workspace::new(session.clone(), Drafts::new());
+    (view::task(&session), view::update(&workspace, &session))
+}
+
+/// Returns the file of a challenge that the receiver of a link would not have.
+fn source_for_links(start: &Start) -> Option<Rc<str>> {
+    match start {
+        Start::Named(name) => unpack(name.strip_prefix(Permalink::PACKED)?).map(Into::into),
+        Start::Embedded(_) => None,
+        Start::Preview(source) => Some(source.clone().unwrap_or(TEMPLATE.into())),
+    }
+}
+
+/// Runs the setup of an opening's challenge. `source` is its [`source_for_links`].
+fn start(opening: &Opening, source: Option<&str>, lang: Lang) -> Result<Session, Refusal> {
+    // Stage 0 is the setup, which an earlier worker has failed to get through.
+    if opening.stop_at == Some(0) {
+        return Err(Refusal(Text::NotStarted.text(lang).into()));
+    }
+    let started = match (&opening.start, source) {
+        (Start::Named(name), None) => start_named(name, lang),
+        (Start::Embedded(source), _) => Session::start(source, lang),
+        (_, source) => Session::start(source.unwrap_or_default(), lang),
+    };
+    started.map_err(Refusal)
+}
+
+/// Starts a built-in challenge, or continues the cluster of a figure's permalink. Fails as
+/// [`Session::start`] does, and for a name that is neither.
+fn start_named(name: &str, lang: Lang) -> Result<Session, String> {
+    if let Some(source) = Challenge::built_in(name) {
+        return Session::start(source, lang);
+    }
+
+    let (world, history, file) = storage_cluster(name, lang).ok_or(Text::InvalidLink.text(lang))?;
+    let terminal = Terminal::import(world, history, file.contents(), lang);
+    let challenge = Challenge {
+        files: terminal.files(),
+        ..Challenge::parse(include_str!("figure.yaml"))?
+    };
+    Ok(Session::new(challenge, terminal))
+}
