@@ -1,42 +1,45 @@
 //! Describes the cluster for the page to draw. What is normal is left out, so that the rest shows.
+//!
+//! A [`Layout`] chooses the objects and their columns, and a [`Painter`] then describes each one.
 
 mod disks;
-pub(crate) mod layout;
+mod files;
+mod layout;
 mod nodes;
 mod pods;
 mod switches;
+mod wires;
 
 use crate::steps::Step;
 use crate::text::Text;
 use crate::view::{LABEL_LENGTH, clip};
 use layout::Layout;
 use std::collections::{BTreeMap, BTreeSet};
+use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
-use tsunagu_model::cluster::{EventKind, PodId, World};
-use tsunagu_playground::{
-    Cluster, Data, PodDetails, PodFile, Session, Terminal, last_rows, status,
-};
+use tsunagu_model::cluster::{Blocker, EventKind, Pod, PodId, World};
+use tsunagu_playground::{Cluster, PodDetails, PodFile, Session, Terminal, status};
 use tsunagu_protocol::picture::{Picture, Selection, Span, Transfer};
-use tsunagu_ui::components::File;
 
 /// How many stuck pods are explained.
 const MAX_REASONS: usize = 2;
 /// How many transfers are animated.
 const MAX_TRANSFERS: usize = 4;
-/// The size of a file whose last lines are shown, in bytes.
-const SMALL_FILE: u64 = 100_000;
 
+/// Describes the objects of one picture. The other modules add a method for each kind.
 struct Painter<'a> {
     session: &'a Session,
+    /// The session's current state, which has the language and kubectl's namespace.
     terminal: &'a Terminal,
-    /// The state to draw, and the steps that it is about to take.
+    /// The state to draw.
     cluster: &'a Cluster,
+    /// The steps that it is about to take.
     steps: &'a [Step],
     world: &'a World,
     layout: Layout<'a>,
     /// The cluster before the reader's last change.
     before: &'a Cluster,
-    /// Those of the pods that are drawn.
+    /// The details of the pods that are drawn.
     details: BTreeMap<PodId, PodDetails>,
 }
 
@@ -66,20 +69,12 @@ pub(crate) fn draw(session: &Session, shown: &Session) -> Picture {
     let cluster = session.terminal().cluster();
     let scene = Scene::new(session);
     let painter = Painter::new(&scene, cluster, &[]);
-    let nodes = cluster.domains().placement().nodes.iter();
-    let domains = BTreeSet::from_iter(
-        nodes
-            .flat_map(|it| [&it.name, &it.zone])
-            .filter(|it| !it.is_empty()),
-    );
-    let selections = domains
-        .into_iter()
-        .map(|it| Some(Selection::Domain(it.clone())))
-        .chain([Some(Selection::Storage), None]);
+    let switches = selections(cluster).into_iter().map(|selection| {
+        let switches = painter.switches(selection.as_ref());
+        (selection, switches)
+    });
     Picture {
-        switches: selections
-            .map(|it| (it.clone(), painter.switches(it.as_ref())))
-            .collect(),
+        switches: switches.collect(),
         transfers: transfers(shown.terminal().cluster(), cluster),
         ..painter.picture()
     }
@@ -88,21 +83,28 @@ pub(crate) fn draw(session: &Session, shown: &Session) -> Picture {
 /// Says what the first stuck pods are waiting for.
 pub(crate) fn reasons(terminal: &Terminal) -> Vec<String> {
     let (cluster, world) = (terminal.cluster(), terminal.cluster().world());
-    world
-        .pods()
-        .filter(|(id, _)| cluster.is_in_api(*id) && !cluster.is_static(*id))
-        .filter_map(|(id, pod)| layout::reason(world, id, pod, terminal.lang()))
-        .map(|it| clip(&it, 3 * LABEL_LENGTH))
+    application_pods(cluster)
+        .filter_map(|(id, pod)| reason(world, id, pod, terminal.lang()))
+        .map(|reason| clip(&reason, 3 * LABEL_LENGTH))
         .take(MAX_REASONS)
         .collect()
 }
 
-fn plain(text: &str) -> Span {
-    Span::Plain(clip(text, LABEL_LENGTH))
+/// Returns the pods that the API server has, without those of the control plane.
+pub(crate) fn application_pods(cluster: &Cluster) -> impl Iterator<Item = (PodId, &Pod)> {
+    let pods = cluster.world().pods();
+    pods.filter(|(id, _)| cluster.is_in_api(*id) && !cluster.is_static(*id))
 }
 
-fn warning(text: &str) -> Span {
-    Span::Warning(clip(text, LABEL_LENGTH))
+/// Returns what a pod is waiting for, from the nearest cause to the root.
+pub(crate) fn blockers(world: &World, id: PodId, pod: &Pod) -> Vec<Blocker> {
+    // To the model, every node is unreachable during an outage, but a running pod waits for
+    // nothing.
+    let runs_through_outage = pod.process_running && world.api_outage_since().is_some();
+    if runs_through_outage || has_ended(pod) {
+        return Vec::new();
+    }
+    world.pod_blockers(id)
 }
 
 impl<'a> Painter<'a> {
@@ -144,12 +146,14 @@ impl<'a> Painter<'a> {
         text.text(self.terminal.lang())
     }
 
-    /// A challenge leaves out the causes, which the reader is to find, and the faults to try.
+    /// Returns whether to show the causes and the faults to try. A challenge leaves them out, for
+    /// the reader to find.
     fn is_free_play(&self) -> bool {
         self.session.challenge().is_free_play()
     }
 
-    fn status(&self, [kind, namespace, name]: [&str; 3]) -> String {
+    /// Returns the STATUS column of an object, or says that it has been deleted.
+    fn status(&self, kind: &str, namespace: &str, name: &str) -> String {
         status(self.cluster, kind, namespace, name)
             .unwrap_or_else(|| self.text(Text::Deleted).into())
     }
@@ -164,14 +168,14 @@ impl<'a> Painter<'a> {
 
     /// Returns `kubectl COMMAND NAME` for each of these commands.
     fn offers(&self, commands: &[&str], namespace: &str, name: &str) -> Vec<String> {
-        let flag = match namespace {
-            "" => String::new(),
-            _ if namespace == self.terminal.namespace() => String::new(),
-            _ => format!(" -n {namespace}"),
+        let flag = if namespace.is_empty() || namespace == self.terminal.namespace() {
+            String::new()
+        } else {
+            format!(" -n {namespace}")
         };
         commands
             .iter()
-            .map(|it| format!("kubectl {it} {name}{flag}"))
+            .map(|command| format!("kubectl {command} {name}{flag}"))
             .collect()
     }
 
@@ -181,28 +185,53 @@ impl<'a> Painter<'a> {
     }
 }
 
-/// Names a file that stands for `count` files.
-fn title(name: &str, count: usize) -> String {
-    let name = clip(name, LABEL_LENGTH);
-    if count > 1 {
-        format!("{name} +{}", count - 1)
+fn plain(text: &str) -> Span {
+    Span::Plain(clip(text, LABEL_LENGTH))
+}
+
+fn warning(text: &str) -> Span {
+    Span::Warning(clip(text, LABEL_LENGTH))
+}
+
+/// Returns whether a pod has neither an object in the model nor a process.
+fn has_ended(pod: &Pod) -> bool {
+    pod.removed && !pod.process_running
+}
+
+/// Says what a pod is waiting for, if anything, and why. The rest of the chain is left to
+/// `kubectl why`.
+fn reason(world: &World, id: PodId, pod: &Pod, lang: Lang) -> Option<String> {
+    let sentences: Vec<_> = blockers(world, id, pod)
+        .iter()
+        .take(2)
+        .map(|blocker| tsunagu_cluster_text::blocker(world, blocker, lang))
+        .collect();
+    if sentences.is_empty() {
+        return None;
+    }
+
+    let (name, text) = (pod.name.as_str(), sentences.join(" "));
+    if text.contains(name) {
+        Some(text)
     } else {
-        name
+        Some(format!("{name}: {text}"))
     }
 }
 
-/// Returns the start of each of the last rows of a table, or lines of a small file.
-fn last_lines(data: &Data) -> Vec<String> {
-    let text = || (data.len() <= SMALL_FILE).then(|| data.text().ok())?;
-    let lines = last_rows(data, File::VISIBLE_LINES)
-        .unwrap_or_else(|| text().unwrap_or_default().lines().map(Into::into).collect());
-    let hidden = lines.len().saturating_sub(File::VISIBLE_LINES);
-    lines[hidden..]
-        .iter()
-        .map(|it| it.chars().take(40).collect())
+/// Returns all that the reader can select: a node, a zone, the storage, or nothing.
+fn selections(cluster: &Cluster) -> Vec<Option<Selection>> {
+    let nodes = cluster.domains().placement().nodes.iter();
+    let domains: BTreeSet<_> = nodes.flat_map(|node| [&node.name, &node.zone]).collect();
+    domains
+        .into_iter()
+        .filter(|name| !name.is_empty())
+        .map(|name| Some(Selection::Domain(name.clone())))
+        .chain([Some(Selection::Storage), None])
         .collect()
 }
 
+/// Returns [`Picture::transfers`]: the attaches that were refused between two states, and the
+/// volumes that were written to.
 fn transfers(before: &Cluster, after: &Cluster) -> Vec<(usize, usize, Transfer)> {
     let events = after.events().skip(before.events().count());
     let refusals = events.filter_map(|event| {
@@ -215,7 +244,7 @@ fn transfers(before: &Cluster, after: &Cluster) -> Vec<(usize, usize, Transfer)>
         (is_refusal && is_still_waiting).then_some((volume.index(), pod.index(), Transfer::Refusal))
     });
     let writes = after.world().volumes().filter_map(|(id, volume)| {
-        let writer = volume.writes.iter().rfind(|it| it.end.is_none())?;
+        let writer = volume.writes.iter().rfind(|write| write.end.is_none())?;
         let is_written = before.contents(id)? != after.contents(id)?;
         is_written.then_some((id.index(), writer.pod.index(), Transfer::Write))
     });

@@ -1,6 +1,6 @@
 //! The steps by which a volume moves: those that a cluster has taken, and the one that it waits for.
 
-use crate::picture::{Scene, layout};
+use crate::picture::{Scene, blockers};
 use crate::text::Text;
 use crate::view::clip;
 use std::cell::LazyCell;
@@ -240,7 +240,7 @@ fn missing_claim(world: &World, id: PodId) -> Option<&Name> {
 
 fn awaited_by_pod(cluster: &Cluster, id: PodId, pod: &Pod) -> Option<Step> {
     let world = cluster.world();
-    let blockers = layout::blockers(world, id, pod);
+    let blockers = blockers(world, id, pod);
     let mut claims = blockers.iter().filter_map(|blocker| blocker.refs.claim);
     let unbound = claims.find(|id| world.claim(*id).is_some_and(|claim| claim.volume.is_none()));
     let first = blockers.first();

@@ -1,26 +1,26 @@
 //! The PVs with their files and their PVCs, the PVCs that have no PV, and the snapshots.
 
 use super::layout::Storage;
-use super::{Painter, SMALL_FILE, last_lines, plain, title, warning};
+use super::{Painter, plain, warning};
 use crate::steps::Verb;
 use crate::text::Text;
 use crate::view::{LABEL_LENGTH, clip};
 use tsunagu_i18n::template::fill;
 use tsunagu_model::cluster::{Claim, Volume, VolumeId};
-use tsunagu_playground::{Inode, Snapshot, has_rows, main_file};
+use tsunagu_playground::{Snapshot, main_file};
 use tsunagu_protocol::picture::{Disk, Object, Selection, Span};
-use tsunagu_ui::components::File;
 
 impl Painter<'_> {
     pub(super) fn disk(&self, storage: &Storage<'_>) -> Disk {
-        let (volume, claim) = storage.ids();
+        let (volume, claim) = (storage.volume_id(), storage.claim_id());
         let is_active = self.steps.iter().any(|step| match step.verb {
             Verb::Provision | Verb::DeleteClaim => step.claim == claim,
             Verb::Expand | Verb::DeleteVolume => step.volume == volume,
             _ => false,
         });
+
         let disk = match storage {
-            Storage::Volume(id, volume, claim) => {
+            Storage::Volume { id, volume, claim } => {
                 let claim = claim.map(|(_, claim)| claim);
                 Disk {
                     claim: claim.map(|claim| self.claim(claim)),
@@ -54,7 +54,7 @@ impl Painter<'_> {
                 selects: None,
             }),
             is_changed: self.before.snapshots().all(|earlier| earlier.name != name),
-            ..self.listing(contents)
+            ..self.contents(contents)
         }
     }
 
@@ -75,7 +75,10 @@ impl Painter<'_> {
             label.extend(self.facts(volume, claim));
             format!("{name} · {}", spec.size)
         };
+
         let earlier = self.before.world().volume(id);
+        let is_same_object =
+            earlier.is_some_and(|earlier| earlier.phase == volume.phase && earlier.spec == *spec);
         Disk {
             volume: Some(id.index()),
             facts: Some(Object {
@@ -86,30 +89,36 @@ impl Painter<'_> {
             name: heading,
             exists: !is_destroyed,
             usage: self.cluster.usage(id).filter(|percent| *percent > 0),
-            is_changed: earlier.is_none_or(|it| (it.phase, &it.spec) != (volume.phase, spec))
-                || self.before.contents(id) != contents,
-            ..self.listing(contents)
+            is_changed: !is_same_object || self.before.contents(id) != contents,
+            ..self.contents(contents)
         }
     }
 
     /// Returns what is unusual about a PV, and where it can be used if that restricts its pods.
     fn facts(&self, volume: &Volume, claim: Option<&Claim>) -> Vec<Span> {
         let (spec, name) = (&volume.spec, volume.spec.name.as_str());
-        let mut facts = Vec::from_iter(volume.damage().map(|_| warning(self.text(Text::Damaged))));
-        let status = match volume.exists() {
-            true => self.status(["PersistentVolume", "", name]),
-            false => self.text(Text::Deleted).into(),
-        };
-        facts.extend((status != "Bound").then(|| warning(&status)));
+        let mut facts = Vec::new();
+        if volume.damage().is_some() {
+            facts.push(warning(self.text(Text::Damaged)));
+        }
 
-        let policy = self
-            .cluster
-            .reclaim_policy(name)
-            .unwrap_or(spec.reclaim_policy.as_str());
+        // Another PV may have taken over its name.
+        let status = if volume.exists() {
+            self.status("PersistentVolume", "", name)
+        } else {
+            self.text(Text::Deleted).into()
+        };
+        if status != "Bound" {
+            facts.push(warning(&status));
+        }
+
+        // The usual policy is worth a mention only when it is about to apply.
+        let policy = self.cluster.reclaim_policy(name);
+        let policy = policy.unwrap_or(spec.reclaim_policy.as_str());
         let is_imminent = claim.is_some_and(|claim| claim.deletion_requested_at.is_some());
-        facts.extend(
-            (policy != "Delete" || is_imminent).then(|| plain(&format!("reclaim: {policy}"))),
-        );
+        if policy != "Delete" || is_imminent {
+            facts.push(plain(&format!("reclaim: {policy}")));
+        }
 
         let nodes = &self.cluster.domains().placement().nodes;
         let is_zone = |place: &str| nodes.iter().any(|node| node.zone == place);
@@ -123,62 +132,15 @@ impl Painter<'_> {
 
     fn claim(&self, claim: &Claim) -> Object {
         let (namespace, name) = (claim.spec.namespace.as_str(), claim.spec.name.as_str());
-        let status = self.status(["PersistentVolumeClaim", namespace, name]);
+        let status = self.status("PersistentVolumeClaim", namespace, name);
         let mut label = vec![plain("PVC"), self.qualified(namespace, name)];
-        label.extend((status != "Bound").then(|| warning(&status)));
+        if status != "Bound" {
+            label.push(warning(&status));
+        }
         Object {
             label,
             offers: self.offers(&["describe pvc"], namespace, name),
             selects: Some(Selection::Storage),
         }
     }
-
-    /// Returns a disk with the end of the largest table or of the only file below a directory, or
-    /// else with the names in that directory.
-    fn listing(&self, root: Option<&Inode>) -> Disk {
-        let Some(root) = root else {
-            return Disk::default();
-        };
-        let files = root.files();
-        let tables = files.iter().filter(|(_, file)| has_rows(file)).count();
-        let (title, lines, is_listing) = match main_file(root) {
-            Some((name, table)) if tables > 0 => (title(&name, tables), last_lines(table), false),
-            Some((_, file)) if files.len() == 1 && (1..=SMALL_FILE).contains(&file.len()) => {
-                (title(&files[0].0, 1), last_lines(file), false)
-            }
-            // What else a new disk has is of no interest once it has files.
-            Some(_) => ("/".into(), names(root, |name| name != "lost+found"), true),
-            None => (self.text(Text::NoFiles).into(), names(root, |_| true), true),
-        };
-        Disk {
-            title,
-            lines,
-            is_listing,
-            ..Disk::default()
-        }
-    }
-}
-
-/// Returns the first names in a directory, with the size of each file of a mebibyte or more.
-fn names(directory: &Inode, is_listed: fn(&str) -> bool) -> Vec<String> {
-    let entries: Vec<_> = directory
-        .entries()
-        .filter(|(name, _)| is_listed(name))
-        .collect();
-    let shown = match entries.len() {
-        ..=File::VISIBLE_LINES => &entries[..],
-        _ => &entries[..File::VISIBLE_LINES - 1],
-    };
-    let lines = shown.iter().map(|(name, entry)| {
-        let name = clip(name, LABEL_LENGTH);
-        match entry.data().map(|file| file.len() >> 20) {
-            _ if entry.is_directory() => format!("{name}/"),
-            Some(mebibytes @ 1..) => format!("{name} {mebibytes}Mi"),
-            _ => name,
-        }
-    });
-    let hidden = entries.len() - shown.len();
-    lines
-        .chain((hidden > 0).then(|| format!("+{hidden}")))
-        .collect()
 }

@@ -1,7 +1,7 @@
 //! Decides which objects the picture shows, and in which columns.
 
+use super::{blockers, has_ended};
 use std::collections::BTreeSet;
-use tsunagu_i18n::Lang;
 use tsunagu_model::cluster::{Blocker, Claim, ClaimId, Node, Pod, PodId, Volume, VolumeId, World};
 use tsunagu_model::names::NodeId;
 use tsunagu_playground::{Cluster, PodFile, Session, Snapshot};
@@ -12,6 +12,7 @@ const MAX_DISKS: usize = 9;
 /// width of a zone up to this.
 const MAX_COLUMNS: usize = 12;
 
+/// The objects of one picture, from left to right.
 pub(super) struct Layout<'a> {
     /// Whether to show only what the API server knows.
     pub(super) hides_machines: bool,
@@ -28,7 +29,12 @@ pub(super) struct Layout<'a> {
 
 /// A column of the upper row.
 pub(super) enum Storage<'a> {
-    Volume(VolumeId, &'a Volume, Option<(ClaimId, &'a Claim)>),
+    Volume {
+        id: VolumeId,
+        volume: &'a Volume,
+        /// The PVC that is bound to it.
+        claim: Option<(ClaimId, &'a Claim)>,
+    },
     /// A PVC without a PV.
     Claim(ClaimId, &'a Claim),
     Snapshot(Snapshot<'a>),
@@ -43,147 +49,184 @@ pub(super) struct Machine<'a> {
 
 /// A column of the lower row.
 pub(super) enum Slot<'a> {
-    /// A pod, and what it is waiting for.
-    Pod(PodId, &'a Pod, Vec<Blocker>),
+    Pod {
+        id: PodId,
+        pod: &'a Pod,
+        /// What it is waiting for.
+        blockers: Vec<Blocker>,
+    },
     /// The volumes that are attached to the node, although none of its pods uses them.
     Attachments(Vec<VolumeId>),
 }
 
-impl Storage<'_> {
-    pub(super) fn ids(&self) -> (Option<VolumeId>, Option<ClaimId>) {
-        match *self {
-            Storage::Volume(id, _, claim) => (Some(id), claim.map(|it| it.0)),
-            Storage::Claim(id, _) => (None, Some(id)),
-            Storage::Snapshot(_) => (None, None),
-        }
-    }
-
-    pub(super) fn is_used_by(&self, pod: &Pod) -> bool {
-        let (volume, claim) = match *self {
-            Storage::Volume(id, _, claim) => (Some(id), claim.map(|(_, claim)| claim)),
-            Storage::Claim(_, claim) => (None, Some(claim)),
-            Storage::Snapshot(_) => return false,
-        };
-        let has_volume = pod.volumes.iter().flatten().any(|id| Some(*id) == volume);
-        let names_claim = claim.is_some_and(|Claim { spec, .. }| {
-            spec.namespace == pod.spec.namespace && pod.spec.claims.contains(&spec.name)
-        });
-        !has_ended(pod) && (has_volume || names_claim)
-    }
-}
-
-/// Returns whether a pod has neither an object in the model nor a process.
-fn has_ended(pod: &Pod) -> bool {
-    pod.removed && !pod.process_running
-}
-
-pub(super) fn is_attached(world: &World, volume: VolumeId, node: NodeId) -> bool {
-    world
-        .attachments_of(volume)
-        .any(|it| it.attached_in_backend && it.node == node)
-}
-
-/// Returns what a pod is waiting for.
-pub(crate) fn blockers(world: &World, id: PodId, pod: &Pod) -> Vec<Blocker> {
-    match world.api_outage_since() {
-        // To the model, every node is unreachable during an outage, but a running pod waits for nothing.
-        Some(_) if pod.process_running => Vec::new(),
-        _ if has_ended(pod) => Vec::new(),
-        _ => world.pod_blockers(id),
-    }
-}
-
-/// Says what a pod is waiting for, if anything, and why. The rest of the chain is left to `kubectl why`.
-pub(super) fn reason(world: &World, id: PodId, pod: &Pod, lang: Lang) -> Option<String> {
-    let blockers = Some(blockers(world, id, pod)).filter(|it| !it.is_empty())?;
-    let sentences = blockers
-        .iter()
-        .take(2)
-        .map(|it| tsunagu_cluster_text::blocker(world, it, lang));
-    let (name, text) = (pod.name.as_str(), Vec::from_iter(sentences).join(" "));
-    Some(if text.contains(name) {
-        text
-    } else {
-        format!("{name}: {text}")
-    })
-}
-
 impl<'a> Layout<'a> {
-    /// `cluster` is that of the session, or a state on the way there.
+    /// Lays out the cluster of the session, or a state on the way there. `lost_files` are those
+    /// that the session has lost by its end.
     pub(super) fn new(
         session: &'a Session,
         cluster: &'a Cluster,
         lost_files: &[PodFile<'a>],
     ) -> Layout<'a> {
-        let world = cluster.world();
         let hides_machines = session.challenge().hide_machines && !session.progress().is_over();
-        let lost_files = match hides_machines {
-            true => Vec::new(),
-            false => already_gone(lost_files, cluster),
-        };
-
-        // A node shows its static pods as its role.
-        let is_shown = |(id, pod): &(PodId, &Pod)| {
-            !cluster.is_static(*id)
-                && (cluster.is_in_api(*id)
-                    || pod.process_running && !hides_machines
-                    || lost_files.iter().any(|it| it.pod == *id))
-        };
-        let all_pods = Vec::from_iter(world.pods().filter(is_shown));
-        let mut pods = all_pods.clone();
-        pods.sort_by_key(|(_, pod)| pod.ready && pod.deletion_requested_at.is_none());
-        pods.truncate(MAX_COLUMNS.saturating_sub(world.nodes().count()));
-        pods.sort_by_key(|(id, _)| *id);
-
-        let mut storage = all_storage(cluster);
-        let omitted = all_pods.len() - pods.len() + storage.len().saturating_sub(MAX_DISKS);
-        if storage.len() > MAX_DISKS {
-            storage.sort_by_cached_key(|it| !pods.iter().any(|(_, pod)| it.is_used_by(pod)));
-            storage.truncate(MAX_DISKS);
-        }
-
-        let slots = |node: Option<NodeId>| -> Vec<_> {
-            let own = pods.iter().filter(|(_, pod)| pod.node_id() == node);
-            let own = own.map(|&(id, pod)| Slot::Pod(id, pod, blockers(world, id, pod)));
-            let unused = node.and_then(|node| unused_attachments(world, node, &storage, &all_pods));
-            own.chain(unused).collect()
-        };
-        let mut machines = Vec::from_iter(world.nodes().map(|(id, node)| Machine {
-            node: Some((id, node)),
-            zone: Some(node.spec.zone.as_ref().map_or("", |it| it.as_str())),
-            slots: slots(Some(id)),
-        }));
-        // An empty cluster has nothing else to show.
-        if !pods.is_empty() || !storage.is_empty() {
-            machines.retain(|machine| !is_idle(session, machine));
-        }
-        machines.sort_by_key(|it| it.zone);
-        let shows_zones = machines
-            .iter()
-            .any(|machine| machine.zone != machines[0].zone);
-        let unscheduled = Machine {
-            node: None,
-            zone: None,
-            slots: slots(None),
-        };
-        machines.extend(Some(unscheduled).filter(|it| !it.slots.is_empty()));
-        Layout {
+        let mut layout = Layout {
             hides_machines,
-            lost_files,
-            storage,
-            machines,
-            shows_zones,
-            omitted,
+            lost_files: Vec::new(),
+            storage: Vec::new(),
+            machines: Vec::new(),
+            shows_zones: false,
+            omitted: 0,
+        };
+        if !hides_machines {
+            layout.lost_files = already_gone(lost_files, cluster);
         }
+
+        let world = cluster.world();
+        let all_pods = layout.visible_pods(cluster);
+        let pods = layout.choose_pods(world, &all_pods);
+        layout.choose_storage(cluster, &pods);
+        layout.place_nodes(session, world, &pods, &all_pods);
+        layout.place_unscheduled(world, &pods);
+        layout
     }
 
+    /// Returns the pods that are drawn.
     pub(super) fn pods(&self) -> impl Iterator<Item = PodId> {
         let slots = self.machines.iter().flat_map(|machine| &machine.slots);
         slots.filter_map(|slot| match slot {
-            Slot::Pod(id, ..) => Some(*id),
+            Slot::Pod { id, .. } => Some(*id),
             Slot::Attachments(_) => None,
         })
     }
+
+    /// Returns the pods that would be drawn if there were room. A deleted one stays for as long as
+    /// it runs, or has lost files to show.
+    fn visible_pods(&self, cluster: &'a Cluster) -> Vec<(PodId, &'a Pod)> {
+        let is_visible = |(id, pod): &(PodId, &Pod)| {
+            cluster.is_in_api(*id)
+                || (pod.process_running && !self.hides_machines)
+                || self.lost_files.iter().any(|file| file.pod == *id)
+        };
+        let pods = cluster.world().pods();
+        // A node shows its static pods as its role.
+        pods.filter(|(id, _)| !cluster.is_static(*id))
+            .filter(is_visible)
+            .collect()
+    }
+
+    /// Returns the pods for which there is room, oldest first.
+    fn choose_pods(
+        &mut self,
+        world: &World,
+        all_pods: &[(PodId, &'a Pod)],
+    ) -> Vec<(PodId, &'a Pod)> {
+        let is_healthy = |pod: &Pod| pod.ready && pod.deletion_requested_at.is_none();
+        let mut pods = all_pods.to_vec();
+        pods.sort_by_key(|(_, pod)| is_healthy(pod));
+        pods.truncate(MAX_COLUMNS.saturating_sub(world.nodes().count()));
+        pods.sort_by_key(|(id, _)| *id);
+        self.omitted += all_pods.len() - pods.len();
+        pods
+    }
+
+    fn choose_storage(&mut self, cluster: &'a Cluster, pods: &[(PodId, &Pod)]) {
+        self.storage = all_storage(cluster);
+        if self.storage.len() > MAX_DISKS {
+            let is_unused = |disk: &Storage<'_>| !pods.iter().any(|(_, pod)| disk.is_used_by(pod));
+            self.omitted += self.storage.len() - MAX_DISKS;
+            self.storage.sort_by_cached_key(is_unused);
+            self.storage.truncate(MAX_DISKS);
+        }
+    }
+
+    /// Adds the nodes that have something to show, with the chosen `pods`. An attachment is unused
+    /// only if none of `all_pods` uses it.
+    fn place_nodes(
+        &mut self,
+        session: &Session,
+        world: &'a World,
+        pods: &[(PodId, &'a Pod)],
+        all_pods: &[(PodId, &Pod)],
+    ) {
+        // An empty cluster has nothing to show but its idle nodes.
+        let is_empty = pods.is_empty() && self.storage.is_empty();
+        for (id, node) in world.nodes() {
+            let mut slots = pod_slots(world, pods, Some(id));
+            slots.extend(unused_attachments(world, id, &self.storage, all_pods));
+            if is_empty || !slots.is_empty() || !is_idle(session, id) {
+                self.machines.push(Machine {
+                    node: Some((id, node)),
+                    zone: Some(node.spec.zone.as_ref().map_or("", |zone| zone.as_str())),
+                    slots,
+                });
+            }
+        }
+
+        self.machines.sort_by_key(|machine| machine.zone);
+        let mut neighbors = self.machines.windows(2);
+        self.shows_zones = neighbors.any(|pair| pair[0].zone != pair[1].zone);
+    }
+
+    /// Adds a last column for the pods without a node, if there are any.
+    fn place_unscheduled(&mut self, world: &World, pods: &[(PodId, &'a Pod)]) {
+        let slots = pod_slots(world, pods, None);
+        if !slots.is_empty() {
+            self.machines.push(Machine {
+                node: None,
+                zone: None,
+                slots,
+            });
+        }
+    }
+}
+
+impl Storage<'_> {
+    pub(super) fn volume_id(&self) -> Option<VolumeId> {
+        match *self {
+            Storage::Volume { id, .. } => Some(id),
+            Storage::Claim(..) | Storage::Snapshot(_) => None,
+        }
+    }
+
+    pub(super) fn claim_id(&self) -> Option<ClaimId> {
+        self.claim().map(|(id, _)| id)
+    }
+
+    /// Returns whether a pod that has not ended has its PV, or names its PVC.
+    pub(super) fn is_used_by(&self, pod: &Pod) -> bool {
+        let mut volumes = pod.volumes.iter().flatten();
+        let has_volume = volumes.any(|id| Some(*id) == self.volume_id());
+        let names_claim = self.claim().is_some_and(|(_, Claim { spec, .. })| {
+            spec.namespace == pod.spec.namespace && pod.spec.claims.contains(&spec.name)
+        });
+        !has_ended(pod) && (has_volume || names_claim)
+    }
+
+    fn claim(&self) -> Option<(ClaimId, &Claim)> {
+        match *self {
+            Storage::Volume { claim, .. } => claim,
+            Storage::Claim(id, claim) => Some((id, claim)),
+            Storage::Snapshot(_) => None,
+        }
+    }
+}
+
+/// Returns whether a disk is really attached, whatever its VolumeAttachment says.
+pub(super) fn is_attached(world: &World, volume: VolumeId, node: NodeId) -> bool {
+    world
+        .attachments_of(volume)
+        .any(|attachment| attachment.attached_in_backend && attachment.node == node)
+}
+
+/// Returns a slot for each of the pods that are on a node, or on none.
+fn pod_slots<'a>(world: &World, pods: &[(PodId, &'a Pod)], node: Option<NodeId>) -> Vec<Slot<'a>> {
+    pods.iter()
+        .filter(|(_, pod)| pod.node_id() == node)
+        .map(|&(id, pod)| Slot::Pod {
+            id,
+            pod,
+            blockers: blockers(world, id, pod),
+        })
+        .collect()
 }
 
 /// Returns those of the lost files that a state on the way to the current one no longer has.
@@ -196,7 +239,8 @@ fn already_gone<'a>(lost_files: &[PodFile<'a>], cluster: &Cluster) -> Vec<PodFil
     gone
 }
 
-/// Returns the slot for the volumes that are attached to a node, although none of its pods uses them.
+/// Returns the slot for the volumes that are attached to a node, although none of its pods uses
+/// them.
 fn unused_attachments<'a>(
     world: &World,
     node: NodeId,
@@ -204,38 +248,40 @@ fn unused_attachments<'a>(
     pods: &[(PodId, &Pod)],
 ) -> Option<Slot<'a>> {
     let is_used = |disk: &Storage<'_>| {
-        (pods.iter()).any(|(_, pod)| pod.node_id() == Some(node) && disk.is_used_by(pod))
+        pods.iter()
+            .any(|(_, pod)| pod.node_id() == Some(node) && disk.is_used_by(pod))
     };
     let unused = storage.iter().filter(|disk| !is_used(disk));
-    let volumes = unused.filter_map(|disk| disk.ids().0);
+    let volumes = unused.filter_map(Storage::volume_id);
     let attached: Vec<_> = volumes.filter(|id| is_attached(world, *id, node)).collect();
     (!attached.is_empty()).then_some(Slot::Attachments(attached))
 }
 
-/// Returns whether a node has nothing to show. One that takes part in the reader's last change is
-/// drawn from its start to its end, so that the picture stays in place while that is played.
-fn is_idle(session: &Session, machine: &Machine<'_>) -> bool {
-    let (Some((id, _)), []) = (machine.node, &machine.slots[..]) else {
-        return false;
-    };
-    let states = [session.before_change(), session.terminal()].map(|state| state.cluster());
-    let spec = &states[0].domains().placement().nodes[id.index()];
-    let is_unremarkable = |cluster: &Cluster| {
-        let (world, mut pods) = (cluster.world(), cluster.world().pods());
-        let is_normal = world.node(id).is_some_and(|node| {
-            node.is_up()
-                && node.is_ready()
-                && !node.cordoned
-                && node.out_of_service.is_none()
-                && node.spec.taints.len() == spec.roles().count()
-        });
-        is_normal && !pods.any(|(_, pod)| !pod.removed && pod.node_id() == Some(id))
-    };
+/// Returns whether a node without slots has nothing else to show. One that takes part in the
+/// reader's last change is drawn from its start to its end, so that the picture stays in place
+/// while that is played.
+fn is_idle(session: &Session, id: NodeId) -> bool {
+    let before = session.before_change().cluster();
+    let after = session.terminal().cluster();
+    let machine = &before.domains().placement().nodes[id.index()];
     // Its failure is what the reader is to try.
-    let is_subject = spec.control_plane
-        || !spec.domains.is_empty()
-        || session.challenge().switches.contains(&spec.name);
-    !is_subject && states.into_iter().all(is_unremarkable)
+    let is_subject = machine.control_plane
+        || !machine.domains.is_empty()
+        || session.challenge().switches.contains(&machine.name);
+    !is_subject && is_normal_and_empty(before, id) && is_normal_and_empty(after, id)
+}
+
+fn is_normal_and_empty(cluster: &Cluster, id: NodeId) -> bool {
+    let machine = &cluster.domains().placement().nodes[id.index()];
+    let is_normal = cluster.world().node(id).is_some_and(|node| {
+        node.is_up()
+            && node.is_ready()
+            && !node.cordoned
+            && node.out_of_service.is_none()
+            && node.spec.taints.len() == machine.roles().count()
+    });
+    let mut pods = cluster.world().pods();
+    is_normal && !pods.any(|(_, pod)| !pod.removed && pod.node_id() == Some(id))
 }
 
 /// Returns the PVs, the deleted ones that had files, the PVCs without a PV, and the snapshots.
@@ -244,24 +290,31 @@ fn all_storage(cluster: &Cluster) -> Vec<Storage<'_>> {
     let had_files = |id| {
         cluster
             .contents(id)
-            .is_some_and(|it| !it.files().is_empty())
+            .is_some_and(|root| !root.files().is_empty())
     };
-    let volumes = world
-        .volumes()
-        .filter(|(id, it)| it.exists() || had_files(*id));
-    let mut storage = Vec::from_iter(volumes.map(|(id, volume)| {
-        let claim = volume.claim.and_then(|id| Some((id, world.claim(id)?)));
-        Storage::Volume(
-            id,
-            volume,
-            claim.filter(|(_, it)| !it.removed && it.volume == Some(id)),
-        )
-    }));
-    for (id, claim) in world.claims().filter(|(_, it)| !it.removed) {
-        if storage.iter().all(|it| it.ids().1 != Some(id)) {
+    let mut storage = Vec::new();
+    for (id, volume) in world.volumes() {
+        if volume.exists() || had_files(id) {
+            let claim = bound_claim(world, id, volume);
+            storage.push(Storage::Volume { id, volume, claim });
+        }
+    }
+    for (id, claim) in world.claims() {
+        if !claim.removed && storage.iter().all(|disk| disk.claim_id() != Some(id)) {
             storage.push(Storage::Claim(id, claim));
         }
     }
     storage.extend(cluster.snapshots().map(Storage::Snapshot));
     storage
+}
+
+/// Returns the PVC that a PV refers to, if it still exists and refers back.
+fn bound_claim<'a>(
+    world: &'a World,
+    id: VolumeId,
+    volume: &Volume,
+) -> Option<(ClaimId, &'a Claim)> {
+    let claim_id = volume.claim?;
+    let claim = world.claim(claim_id)?;
+    (!claim.removed && claim.volume == Some(id)).then_some((claim_id, claim))
 }

@@ -1,53 +1,62 @@
-//! The pods, with their mounts and the files that they have outside PVs.
+//! The pods: their names, their status, and how the truth differs from it.
 
-use super::layout::Storage;
-use super::nodes::awaited_wire;
-use super::{Painter, last_lines, plain, title, warning};
+use super::files::Fate;
+use super::{Painter, plain, warning};
 use crate::steps::Verb;
 use crate::text::Text;
-use crate::view::{LABEL_LENGTH, clip};
-use std::cmp::Reverse;
-use tsunagu_i18n::Lang;
-use tsunagu_i18n::template::fill;
-use tsunagu_model::cluster::{Blocker, Pod, PodId, PodPhase};
-use tsunagu_playground::{PodDetails, PodFile, SandboxOwner, has_rows};
-use tsunagu_protocol::picture::{self, Look, Object, Span, Wire};
-
-/// How many mounts of one pod are drawn.
-const MAX_MOUNTS: usize = 3;
+use tsunagu_model::cluster::{Blocker, Pod, PodId};
+use tsunagu_playground::{PodDetails, PodFile, SandboxOwner};
+use tsunagu_protocol::picture::{self, Look, Object, Span};
 
 impl Painter<'_> {
     pub(super) fn pod(&self, id: PodId, pod: &Pod, blockers: &[Blocker]) -> picture::Pod {
-        let files = match self.layout.hides_machines {
-            true => Vec::new(),
-            false => self.cluster.pod_files(id),
+        let kept_files = if self.layout.hides_machines {
+            Vec::new()
+        } else {
+            self.cluster.pod_files(id)
         };
         let mut lost_files = self.layout.lost_files.clone();
         lost_files.retain(|file| file.pod == id);
+        let is_changed = self.is_pod_changed(id, pod)
+            || self.has_new_file(id, kept_files.iter().chain(&lost_files));
+
+        let mut files = self.sheets(kept_files, Fate::Kept);
+        files.extend(self.sheets(lost_files, Fate::Lost));
+        let notes = [self.owner(id, pod), self.budget(id, pod)];
         let (look, status) = self.condition(id, pod);
-        let state = |pod: &Pod| (pod.ready, pod.node, pod.deletion_requested_at);
-        let earlier_files = self.before.pod_files(id);
-        let mut all_files = files.iter().chain(&lost_files);
-        let has_new_file = all_files.any(|file| !earlier_files.contains(file));
         picture::Pod {
             id: id.index(),
             object: self.name(id, pod),
             look,
             status,
             mounts: self.mounts(id, pod, blockers),
-            files: [self.sheets(files, false), self.sheets(lost_files, true)].concat(),
-            notes: self
-                .owner(id, pod)
-                .into_iter()
-                .chain(self.budget(id, pod))
-                .collect(),
+            files,
+            notes: notes.into_iter().flatten().collect(),
             is_stuck: !blockers.is_empty() || look == Look::Crashing,
-            is_changed: self.before.world().pod(id).map(state) != Some(state(pod)) || has_new_file,
+            is_changed,
             is_active: self.steps.iter().any(|step| {
                 step.pod == Some(id)
                     && matches!(step.verb, Verb::Start | Verb::Stop | Verb::ForceDelete)
             }),
         }
+    }
+
+    fn is_pod_changed(&self, id: PodId, pod: &Pod) -> bool {
+        self.before.world().pod(id).is_none_or(|earlier| {
+            earlier.ready != pod.ready
+                || earlier.node != pod.node
+                || earlier.deletion_requested_at != pod.deletion_requested_at
+        })
+    }
+
+    /// Returns whether the reader's last change has created or changed one of these files of a pod.
+    fn has_new_file<'f>(
+        &self,
+        id: PodId,
+        mut files: impl Iterator<Item = &'f PodFile<'f>>,
+    ) -> bool {
+        let earlier_files = self.before.pod_files(id);
+        files.any(|file| !earlier_files.contains(file))
     }
 
     /// Returns the name of a pod without its hash, and what tells it from its namesakes.
@@ -59,15 +68,18 @@ impl Painter<'_> {
         let ellipsis = if short_name == name { "" } else { "-…" };
         let mut label = vec![self.qualified(namespace, &format!("{short_name}{ellipsis}"))];
         if let Some(details) = details {
-            label.extend(details.is_outdated.then(|| warning(self.text(Text::Old))));
-            label.extend(
-                self.has_namesake_with_other_image(details)
-                    .then(|| plain(&details.image)),
-            );
+            if details.is_outdated {
+                label.push(warning(self.text(Text::Old)));
+            }
+            if self.has_namesake_with_other_image(details) {
+                label.push(plain(&details.image));
+            }
         }
-        let commands: &[&str] = match self.cluster.is_in_api(id) {
-            true => &["describe pod", "logs"],
-            false => &[],
+
+        let commands: &[&str] = if self.cluster.is_in_api(id) {
+            &["describe pod", "logs"]
+        } else {
+            &[]
         };
         Object {
             label,
@@ -85,78 +97,54 @@ impl Painter<'_> {
     fn condition(&self, id: PodId, pod: &Pod) -> (Look, Vec<Span>) {
         // Another pod may have taken over its name.
         let is_in_api = self.cluster.is_in_api(id);
-        let status = match is_in_api {
-            true => self.status(["Pod", pod.spec.namespace.as_str(), pod.name.as_str()]),
-            false => self.text(Text::Deleted).into(),
+        let status = if is_in_api {
+            self.status("Pod", pod.spec.namespace.as_str(), pod.name.as_str())
+        } else {
+            self.text(Text::Deleted).into()
         };
-        let knows_truth = !self.layout.hides_machines;
+        if !self.layout.hides_machines
+            && let Some(truth) = self.differing_truth(id, pod, &status)
+        {
+            return truth;
+        }
+
+        let look = match status.as_str() {
+            "Running" => return (Look::Healthy, vec![Span::Hidden(status)]),
+            "Completed" => Look::Healthy,
+            "Terminating" => Look::Unconfirmed,
+            _ if !is_in_api => Look::Ended,
+            _ if status.contains("Crash") || status.contains("Error") => Look::Crashing,
+            _ => Look::Waiting,
+        };
+        (look, vec![plain(&status)])
+    }
+
+    /// Returns the [condition](Painter::condition) of a pod whose status does not tell the truth.
+    fn differing_truth(&self, id: PodId, pod: &Pod, status: &str) -> Option<(Look, Vec<Span>)> {
         let truth = |text| warning(self.text(text));
-        let misses_mount = || {
-            let volumes = self.cluster.late_bound_volumes(id);
-            pod.process_running && volumes.iter().any(|(_, is_visible)| !is_visible)
-        };
-        match &*status {
-            _ if knows_truth && pod.removed && pod.process_running => (
+        if pod.process_running && pod.removed {
+            Some((
                 Look::Unconfirmed,
-                vec![plain(&status), truth(Text::StillRunning)],
-            ),
-            _ if knows_truth && misses_mount() => {
-                (Look::Unconfirmed, vec![truth(Text::NotVisible)])
-            }
-            "Running" if knows_truth && !pod.process_running => (
+                vec![plain(status), truth(Text::StillRunning)],
+            ))
+        } else if pod.process_running && self.misses_mount(id) {
+            Some((Look::Unconfirmed, vec![truth(Text::NotVisible)]))
+        } else if status == "Running" && !pod.process_running {
+            Some((
                 Look::Unconfirmed,
-                vec![self.listed(&status), truth(Text::Stopped)],
-            ),
-            "Running" if knows_truth && !pod.containers_ready => {
-                (Look::Waiting, vec![truth(Text::NotReady)])
-            }
-            "Running" => (Look::Healthy, vec![Span::Hidden(status)]),
-            "Completed" => (Look::Healthy, vec![plain(&status)]),
-            "Terminating" => (Look::Unconfirmed, vec![plain(&status)]),
-            _ if !is_in_api => (Look::Ended, vec![plain(&status)]),
-            _ if status.contains("Crash") || status.contains("Error") => {
-                (Look::Crashing, vec![plain(&status)])
-            }
-            _ => (Look::Waiting, vec![plain(&status)]),
+                vec![self.listed(status), truth(Text::Stopped)],
+            ))
+        } else if status == "Running" && !pod.containers_ready {
+            Some((Look::Waiting, vec![truth(Text::NotReady)]))
+        } else {
+            None
         }
     }
 
-    /// Returns the path and the state of the mount of each disk that is drawn.
-    fn mounts(&self, id: PodId, pod: &Pod, blockers: &[Blocker]) -> Vec<(String, Wire)> {
-        let paths = self
-            .details
-            .get(&id)
-            .map_or(&[][..], |details| &details.mounts);
-        let disks = self
-            .layout
-            .storage
-            .iter()
-            .filter(|disk| disk.is_used_by(pod));
-        let mount = |disk: &Storage<'_>| {
-            let (volume, claim) = disk.ids();
-            let claim = self.world.claim(claim?)?.spec.name.as_str();
-            let (_, path) = paths.iter().find(|(name, _)| name == claim)?;
-            let step = self
-                .steps
-                .iter()
-                .find(|step| (step.pod, step.volume) == (Some(id), volume));
-            let wire = match step.map(|step| step.verb) {
-                Some(Verb::Mount) => Wire::Connecting,
-                Some(Verb::Unmount) => Wire::Disconnecting,
-                _ if self.is_mounted(pod) => Wire::Connected,
-                _ => awaited_wire(disk, blockers),
-            };
-            Some((clip(path, LABEL_LENGTH), wire))
-        };
-        disks.filter_map(mount).take(MAX_MOUNTS).collect()
-    }
-
-    /// Returns whether a pod has its volumes mounted, or else whether the API server thinks so.
-    pub(super) fn is_mounted(&self, pod: &Pod) -> bool {
-        match self.layout.hides_machines {
-            true => pod.phase == PodPhase::Running,
-            false => pod.mounted_at.is_some(),
-        }
+    /// Returns whether a pod does not see a volume that has been mounted for it by hand.
+    fn misses_mount(&self, id: PodId) -> bool {
+        let volumes = self.cluster.late_bound_volumes(id);
+        volumes.iter().any(|(_, is_visible)| !is_visible)
     }
 
     /// Says who has the Sandbox of a pod.
@@ -180,9 +168,9 @@ impl Painter<'_> {
 
     /// Says that a pod cannot leave its cordoned node. Only free play names the budget to blame.
     fn budget(&self, id: PodId, pod: &Pod) -> Option<Object> {
-        self.world
-            .node(pod.node_id()?)
-            .filter(|node| node.cordoned)?;
+        if !self.world.node(pod.node_id()?)?.cordoned {
+            return None;
+        }
         let budget = self.cluster.blocking_budget(id)?;
         let mut note = Object {
             label: vec![warning(self.text(Text::NoEviction))],
@@ -193,36 +181,5 @@ impl Painter<'_> {
             note.offers = self.offers(&["describe pdb"], pod.spec.namespace.as_str(), budget);
         }
         Some(note)
-    }
-
-    /// Returns one sheet for each place in which a pod has these files.
-    fn sheets(&self, mut files: Vec<PodFile<'_>>, is_lost: bool) -> Vec<picture::PodFile> {
-        files.sort_by_key(|it| (it.source, Reverse((has_rows(it.data), it.data.len()))));
-        let sheet = |files: &[PodFile<'_>]| {
-            let PodFile {
-                source, path, data, ..
-            } = &files[0];
-            let place = match (source, self.terminal.lang()) {
-                (None, _) => self.text(Text::Container),
-                // A space separates a Latin word from the particle after it.
-                (Some(source), Lang::Ja) => &format!("{source} "),
-                (Some(source), Lang::En) => source,
-            };
-            let caption = if is_lost {
-                Text::GoneFrom
-            } else {
-                Text::KeptIn
-            };
-            picture::PodFile {
-                caption: fill(self.text(caption), &[("place", place)]),
-                title: title(path, files.len()),
-                lines: last_lines(data),
-                is_lost,
-            }
-        };
-        files
-            .chunk_by(|a, b| a.source == b.source)
-            .map(sheet)
-            .collect()
     }
 }
