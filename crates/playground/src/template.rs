@@ -1,9 +1,12 @@
-//! The output templates of kubectl.
+//! The two template languages of `kubectl -o`, and what they share: quotes, literals, comparisons,
+//! and a bound on the work that a reader's template can cause.
 
 pub(crate) mod go;
 pub(crate) mod jsonpath;
+#[cfg(test)]
+mod tests;
 
-use crate::error::{Error, Result};
+use crate::error::{Error, Result, check_size};
 use crate::limits;
 use serde_json::Value;
 use std::cell::Cell;
@@ -11,24 +14,28 @@ use std::cmp::Ordering;
 
 /// How deeply the constructs of a template can be nested.
 const MAX_DEPTH: usize = 16;
+/// What visiting one value counts as, in bytes of output.
+const VISIT_COST: usize = 8;
 
 /// The output of a template, with a bound on its size and on the work to produce it.
 #[derive(Default)]
-struct Output {
+struct BoundedText {
     text: String,
+    /// In bytes. Evaluating an expression adds to it through a shared reference.
     work: Cell<usize>,
 }
 
-impl Output {
+impl BoundedText {
+    /// Counts a step that handles this many bytes, and fails once the total exceeds the limit.
     fn spend(&self, bytes: usize) -> Result {
-        /// What visiting a value counts as.
-        const STEP: usize = 8;
-        self.work.set(self.work.get() + bytes + STEP);
-        crate::error::check_size("stdout", self.work.get(), limits::TEXT_BYTES)
+        self.work.set(self.work.get() + bytes + VISIT_COST);
+        check_size("stdout", self.work.get(), limits::TEXT_BYTES)
     }
 
     fn push(&mut self, text: &str) -> Result {
-        self.spend(text.len()).map(|()| self.text += text)
+        self.spend(text.len())?;
+        self.text += text;
+        Ok(())
     }
 }
 
@@ -36,39 +43,47 @@ fn parse_error(reason: &str) -> Error {
     Error::client(format!("error parsing template: {reason}"))
 }
 
-/// Returns the bytes outside of quotes, with their offsets.
+/// Returns the bytes that are neither quoted nor escaped, with their offsets.
 fn unquoted(text: &str) -> impl Iterator<Item = (usize, u8)> {
-    let (mut quote, mut is_escaped) = (None, false);
+    let mut open_quote = None;
+    let mut is_escaped = false;
     text.bytes().enumerate().filter(move |&(_, byte)| {
-        match (quote, byte) {
-            _ if std::mem::take(&mut is_escaped) => {}
+        if is_escaped {
+            is_escaped = false;
+            return false;
+        }
+        match (open_quote, byte) {
             (_, b'\\') => is_escaped = true,
-            (None, b'"' | b'\'' | b'`') => quote = Some(byte),
+            (None, b'"' | b'\'' | b'`') => open_quote = Some(byte),
             (None, _) => return true,
-            (Some(open), _) if open == byte => quote = None,
-            _ => {}
+            (Some(quote), _) if quote == byte => open_quote = None,
+            (Some(_), _) => {}
         }
         false
     })
 }
 
-/// Finds an ASCII delimiter outside of quotes.
+/// Returns the offset of the first ASCII `delimiter` outside of quotes.
 fn find_unquoted(text: &str, delimiter: &str) -> Option<usize> {
     let first = delimiter.as_bytes()[0];
-    let mut candidates = unquoted(text).filter(|it| it.1 == first).map(|it| it.0);
-    candidates.find(|index| text[*index..].starts_with(delimiter))
+    unquoted(text)
+        .find(|&(offset, byte)| byte == first && text[offset..].starts_with(delimiter))
+        .map(|(offset, _)| offset)
 }
 
-/// Parses a string in any quotes, a number or a Boolean.
+/// Parses a string in any quotes, a number or a Boolean. Returns `None` for a path or a name.
 fn literal(text: &str) -> Option<Value> {
-    match text
-        .strip_prefix(['\'', '`'])
-        .and_then(|it| it.strip_suffix(['\'', '`']))
+    const NON_JSON_QUOTES: [char; 2] = ['\'', '`'];
+    if let Some(rest) = text.strip_prefix(NON_JSON_QUOTES)
+        && let Some(inner) = rest.strip_suffix(NON_JSON_QUOTES)
     {
-        Some(inner) => Some(inner.replace("\\n", "\n").replace("\\t", "\t").into()),
-        None if text.starts_with(['.', '$']) => None,
-        None => serde_json::from_str(text).ok(),
+        return Some(inner.replace("\\n", "\n").replace("\\t", "\t").into());
     }
+    // Most words are paths, which need not go through the JSON parser.
+    if text.starts_with(['.', '$']) {
+        return None;
+    }
+    serde_json::from_str(text).ok()
 }
 
 /// Applies an operator such as `<=` or `le`. Only two numbers or two strings have an order.
@@ -85,72 +100,5 @@ fn compare(left: &Value, operator: &str, right: &Value) -> bool {
         ">" | "gt" => order.is_some_and(Ordering::is_gt),
         ">=" | "ge" => order.is_some_and(Ordering::is_ge),
         _ => order.is_none_or(Ordering::is_ne),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use serde_json::json;
-
-    #[test]
-    fn templates_print_what_kubectl_prints() {
-        let list = json!({"items": [
-            {
-                "metadata": {"name": "a", "labels": {"x.io/y": "1"}},
-                "spec": {"n": 2, "data": "aGk=", "list": [1, 2, 3]},
-            },
-            {"metadata": {"name": "b"}, "spec": {"n": 10}},
-        ]});
-        for (template, expected) in [
-            ("{.items[*].metadata.name}", "a b"),
-            ("{..name}", "a b"),
-            ("{$.items[-1:].spec}", r#"{"n":10}"#),
-            (
-                r"{.items[0].metadata.labels.x\.io/y}{.items[0].spec.list[1:]}",
-                "12 3",
-            ),
-            ("{.items[*]['metadata.name','spec.n']}", "a b 2 10"),
-            (
-                r#"{.items[?(@.metadata.name=="b")].spec.n}|{.items[?(@.spec.n < 5)].metadata.name}"#,
-                "10|a",
-            ),
-            ("{.items[?(@.spec.list)].metadata.name}{.missing}", "a"),
-            (
-                r#"{range .items[*]}{.metadata.name}:{range .spec.list[*]}{@},{end}{"\n"}{end}"#,
-                "a:1,2,3,\nb:\n",
-            ),
-        ] {
-            assert_eq!(jsonpath::render(template, &list).expect(template), expected);
-        }
-        for (template, expected) in [
-            (
-                "{{range $i, $it := .items}}{{$i}}={{$it.metadata.name}} {{end}}",
-                "0=a 1=b ",
-            ),
-            (
-                r#"{{range .items}}{{if eq .metadata.name "a"}}A{{else if gt .spec.n 5}}B{{else}}C{{end}}{{end}}"#,
-                "AB",
-            ),
-            (
-                r#"{{with index .items 0}} {{- .spec.data | base64decode -}} {{index .metadata.labels "x.io/y"}}{{end}}"#,
-                "hi1",
-            ),
-            (
-                r#"{{(index .items 0).spec.list}} {{.missing}} {{printf "%-3s|%d\n" "a" (len $.items)}}"#,
-                "[1 2 3] <no value> a  |2\n",
-            ),
-        ] {
-            assert_eq!(go::render(template, &list, None).expect(template), expected);
-        }
-        for template in [
-            "{{range .items}}",
-            "{{end}}",
-            "{{.a",
-            "{{nosuch 1}}",
-            &"{{if 1}}".repeat(99),
-        ] {
-            assert!(go::render(template, &list, None).is_err(), "{template}");
-        }
     }
 }
