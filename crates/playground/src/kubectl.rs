@@ -1,6 +1,5 @@
 //! kubectl, as a program of the shell and a client of [`Cluster`].
 
-mod allocation;
 pub(crate) mod args;
 mod change;
 mod connection;

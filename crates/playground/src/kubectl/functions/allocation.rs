@@ -1,4 +1,6 @@
-//! What the pods on a node request of it. Source: kubectl v1.34 `describeNodeResource`.
+//! What the pods on a node request of it, for `kubectl describe node`.
+//!
+//! Source: kubectl v1.34 `describeNodeResource` in `pkg/describe`.
 
 use crate::objects::PodExt;
 use crate::objects::values::format_resource;
@@ -10,11 +12,14 @@ use tsunagu_model::cluster::ResourceList;
 
 /// Returns the `pods` on a node with their `metadata`, and the `requests` and `limits` of each and
 /// of all, in cells such as `500m (3%)`.
-pub(super) fn allocation(store: &Store, node: &str) -> Value {
-    let (mut rows, mut requests, mut limits) =
-        <(Vec<Value>, ResourceList, ResourceList)>::default();
-    let pods = store.list(Kind::POD);
-    for pod in pods.filter(|it| it.node_name().unwrap_or_default() == node && !it.is_finished()) {
+pub(super) fn allocation(store: &Store, node_name: &str) -> Value {
+    let mut rows = Vec::new();
+    let mut requests = ResourceList::default();
+    let mut limits = ResourceList::default();
+    for pod in store.list(Kind::POD) {
+        if pod.node_name() != Some(node_name) || pod.is_finished() {
+            continue;
+        }
         let own = PodConstraints::from_json(pod, "").resources.total();
         requests.add(&own.requests);
         limits.add(&own.limits);
@@ -27,10 +32,12 @@ pub(super) fn allocation(store: &Store, node: &str) -> Value {
     json!({"pods": rows, "requests": cells(&requests), "limits": cells(&limits)})
 }
 
+/// Maps each resource of a node to its amount and its share of the capacity.
 fn cells(amounts: &ResourceList) -> Value {
-    Value::from_iter(NODE_RESOURCES.map(|(name, capacity)| {
+    let cells = NODE_RESOURCES.into_iter().map(|(name, capacity)| {
         let amount = amounts.amount(name);
         let percent = amount / (capacity * ResourceList::UNIT / 100);
         (name, format!("{} ({percent}%)", format_resource(amount)))
-    }))
+    });
+    cells.collect()
 }
