@@ -1,15 +1,19 @@
 //! The connection to a remote process, which `exec`, `run -i` and `ssh` share.
+//!
+//! kubectl cannot block, so each call passes on what is pending and then waits for whatever the
+//! remote process waits for. The shell calls it again, and it goes on from its [`Connection`].
 
 use super::Kubectl;
 use super::change::deletion;
 use crate::error::{Error, Result};
 use crate::runtime::{KILLED, Place, ProcessId};
 use crate::store::{DeleteOptions, Key};
-use tsunagu_shell::{ProcessGroup, STDOUT};
+use tsunagu_shell::{ProcessGroup, STDOUT, Wait};
 
 /// A connection to a remote process, which kubectl remembers while it waits.
 #[derive(Clone, Default)]
 pub(crate) struct Connection {
+    /// `None` if the command to attach to has already ended.
     pub(super) process: Option<ProcessId>,
     pub(super) sends_input: bool,
     /// Whether it is an `exec` without `-t`.
@@ -25,7 +29,7 @@ pub(crate) struct Connection {
 type Runner = fn(&mut Kubectl<'_, '_>, ProcessId) -> Result;
 
 impl Connection {
-    /// Creates that of `ssh`.
+    /// Creates the connection of `ssh`, whose shell `run` runs.
     pub(crate) fn login(run: Runner) -> Connection {
         Connection {
             sends_input: true,
@@ -33,6 +37,14 @@ impl Connection {
             ..Connection::default()
         }
     }
+}
+
+/// What has become of a remote process.
+enum RemoteState {
+    Waiting(Wait),
+    Exited(u8),
+    /// The runtime no longer has it, because its container or its machine has stopped.
+    Lost,
 }
 
 impl Kubectl<'_, '_> {
@@ -43,18 +55,17 @@ impl Kubectl<'_, '_> {
         words: &[String],
         connection: Connection,
     ) -> Result {
-        let sends_input = connection.sends_input;
         let mut group = ProcessGroup::new(words, self.cluster.runtime.environment(place));
-        (group.input().is_closed, group.input().is_terminal) =
-            (!sends_input, sends_input && self.call.input.is_terminal);
+        group.input().is_closed = !connection.sends_input;
+        group.input().is_terminal = connection.sends_input && self.call.input.is_terminal;
         group.is_output_piped = connection.lacks_tty;
-        let process = Some(
-            self.cluster
-                .runtime
-                .start(place, group, true, self.cluster.now()),
-        );
+
+        let id = self
+            .cluster
+            .runtime
+            .start(place, group, true, self.cluster.now());
         self.communicate(Connection {
-            process,
+            process: Some(id),
             ..connection
         })
     }
@@ -62,104 +73,115 @@ impl Kubectl<'_, '_> {
     /// Connects to the command of a container, after printing what it has logged so far.
     pub(super) fn attach(&mut self, place: Place, connection: Connection) -> Result {
         let container = self.cluster.runtime.container(place);
-        let process = container.and_then(|it| it.process());
-        let log = container.map(|it| it.log.since(0).0);
-        self.call.write(STDOUT, log.unwrap_or_default());
-        if let Some(process) = process.and_then(|it| self.cluster.runtime.process_mut(it)) {
+        let id = container.and_then(|container| container.process());
+        let (log, _) = container
+            .map(|container| container.log.since(0))
+            .unwrap_or_default();
+        self.call.write(STDOUT, log);
+
+        if let Some(process) = id.and_then(|id| self.cluster.runtime.process_mut(id)) {
             process.is_attached = true;
         }
         self.communicate(Connection {
-            process,
+            process: id,
             main: Some(place),
             ..connection
         })
     }
 
-    /// Exchanges what is pending with a remote process, and then waits for whatever it waits for.
+    /// Exchanges what is pending with a remote process. Waits for whatever that waits for, or else
+    /// closes the connection and takes its exit code.
     pub(crate) fn communicate(&mut self, connection: Connection) -> Result {
-        let mut state = None;
-        if let Some((id, process)) = connection
-            .process
-            .and_then(|id| Some((id, self.cluster.runtime.process_mut(id)?)))
-        {
-            if connection.sends_input {
-                process
-                    .group
-                    .input()
-                    .data
-                    .append(&self.call.input.take(u64::MAX));
-                process.group.input().is_closed = self.call.input.is_closed;
-            }
-            self.cluster.touch();
-            if self.client.connections.get(self.depth) != Some(&id) {
-                self.client.connections.truncate(self.depth);
-                self.client.connections.push(id);
-            }
-            match connection.run {
-                Some(run) => run(self, id)?,
-                None => self.cluster.run_process(id),
-            }
-            let output = self
-                .cluster
-                .runtime
-                .process_mut(id)
-                .map(|it| it.group.take_output());
-            for (descriptor, data) in output.unwrap_or_default() {
-                self.call.write(descriptor, data);
-            }
-            // If it is still running, its kubelet may have a reason to end it.
-            if self
-                .cluster
-                .runtime
-                .process(id)
-                .is_some_and(|it| it.group.exit_code().is_none())
-            {
-                self.cluster.settle();
-            }
-            state = self.cluster.runtime.process(id).map(|it| {
-                (
-                    it.group.abort().cloned(),
-                    it.group.exit_code(),
-                    it.group.wait(),
-                )
-            });
-        }
-        let container = connection
-            .main
-            .and_then(|it| self.cluster.runtime.container(it));
-        let is_lost = state.is_none();
+        let state = match connection.process {
+            Some(id) => self.exchange(id, &connection)?,
+            None => RemoteState::Lost,
+        };
         let code = match state {
-            Some((Some(abort), ..)) => return Err(abort.into()),
-            Some((_, None, wait)) => {
+            RemoteState::Waiting(wait) => {
                 self.call.remember(connection);
                 return Err(Error::Wait(wait));
             }
-            Some((_, Some(code), _)) => code,
-            None => container
-                .and_then(|it| it.last_exit_code())
+            RemoteState::Exited(code) => code,
+            RemoteState::Lost => connection
+                .main
+                .and_then(|place| self.cluster.runtime.container(place)?.last_exit_code())
                 .unwrap_or(KILLED),
         };
+
         if let Some(id) = connection.process {
-            let connections = &mut self.client.connections;
-            let ended = match connections.get(self.depth) {
-                Some(own) if *own == id => connections.split_off(self.depth),
-                _ => vec![id],
-            };
-            ended
-                .into_iter()
-                .for_each(|it| self.cluster.runtime.detach(it));
+            self.disconnect(id);
         }
         if let Some(key) = &connection.removes {
             self.cluster.delete(key, DeleteOptions::default())?;
             self.print(deletion(key, "deleted"));
         }
-        match (self.call.name, is_lost) {
-            ("ssh", true) => self.warn("client_loop: send disconnect: Broken pipe"),
-            ("ssh", false) => {}
-            _ if code != 0 => self.warn(format!("command terminated with exit code {code}")),
-            _ => {}
+
+        let is_ssh = self.call.name == "ssh";
+        if is_ssh && matches!(state, RemoteState::Lost) {
+            self.warn("client_loop: send disconnect: Broken pipe");
+        } else if !is_ssh && code != 0 {
+            self.warn(format!("command terminated with exit code {code}"));
         }
         self.call.status = code;
         Ok(())
+    }
+
+    /// Gives a process the pending input, runs it until it blocks, and prints its output. Fails if
+    /// it has met something that is not simulated.
+    fn exchange(&mut self, id: ProcessId, connection: &Connection) -> Result<RemoteState> {
+        let Some(process) = self.cluster.runtime.process_mut(id) else {
+            return Ok(RemoteState::Lost);
+        };
+        if connection.sends_input {
+            let input = process.group.input();
+            input.data.append(&self.call.input.take(u64::MAX));
+            input.is_closed = self.call.input.is_closed;
+        }
+        self.cluster.touch();
+        if self.client.connections.get(self.depth) != Some(&id) {
+            self.client.connections.truncate(self.depth);
+            self.client.connections.push(id);
+        }
+
+        match connection.run {
+            Some(run) => run(self, id)?,
+            None => self.cluster.run_process(id),
+        }
+        if let Some(process) = self.cluster.runtime.process_mut(id) {
+            for (descriptor, data) in process.group.take_output() {
+                self.call.write(descriptor, data);
+            }
+            // If it is still running, its kubelet may have a reason to end it.
+            if process.group.exit_code().is_none() {
+                self.cluster.settle();
+            }
+        }
+        self.remote_state(id)
+    }
+
+    fn remote_state(&self, id: ProcessId) -> Result<RemoteState> {
+        let Some(process) = self.cluster.runtime.process(id) else {
+            return Ok(RemoteState::Lost);
+        };
+        if let Some(abort) = process.group.abort() {
+            return Err(abort.clone().into());
+        }
+        Ok(match process.group.exit_code() {
+            Some(code) => RemoteState::Exited(code),
+            None => RemoteState::Waiting(process.group.wait()),
+        })
+    }
+
+    /// Ends the connection to a process, and those that were opened through it.
+    fn disconnect(&mut self, id: ProcessId) {
+        let connections = &mut self.client.connections;
+        let ended = if connections.get(self.depth) == Some(&id) {
+            connections.split_off(self.depth)
+        } else {
+            vec![id]
+        };
+        for id in ended {
+            self.cluster.runtime.detach(id);
+        }
     }
 }

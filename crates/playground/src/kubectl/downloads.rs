@@ -1,4 +1,4 @@
-//! `-f URL`, for which a file in the editor stands in.
+//! `-f URL`, for which a file in the editor stands in. The page never downloads anything.
 
 use super::Kubectl;
 use crate::error::{Error, Result};
@@ -12,6 +12,7 @@ struct Pasting {
     path: String,
 }
 
+/// Returns the error for a URL that no file stands in for.
 pub(super) fn refuse(url: &str) -> Error {
     Error::NotSimulated(localized!(
         "{url} のダウンロード (内容をエディターに貼り付け、そのファイルを指定する)",
@@ -31,8 +32,10 @@ impl Kubectl<'_, '_> {
                 Err(_) if has_line => return Err(refuse(url)),
                 result => result?,
             }
+            // Forget the request, in case the command waits again for another reason.
             self.call.remember(());
         }
+
         let replace = |path: &String| match path.split_once("://") {
             Some(("http" | "https", _)) => self.stand_in(path, pasted.as_ref()),
             _ => Ok(path.clone()),
@@ -40,21 +43,25 @@ impl Kubectl<'_, '_> {
         paths.iter().map(replace).collect()
     }
 
+    /// Returns the path of the file that has the last name of the URL. If that is missing or empty,
+    /// the reader is asked to fill it, unless they have just been.
     fn stand_in(&mut self, url: &str, pasted: Option<&Pasting>) -> Result<String> {
         let address = url.split(['?', '#']).next().unwrap_or_default();
         let name = address.rsplit('/').next().unwrap_or_default();
         let path = format!("{HOME}/{name}");
-        if self.place != Place::Workstation || self.with_files(|it| it.is_directory(&path)) {
+        if self.place != Place::Workstation || self.with_files(|files| files.is_directory(&path)) {
             return Err(refuse(url));
         }
-        if self.with_files(|files| files.read(&path).is_ok_and(|it| !it.is_empty())) {
+
+        if self.with_files(|files| files.read(&path).is_ok_and(|data| !data.is_empty())) {
             self.cluster.runtime.notes.say(localized!(
                 "{url} はダウンロードせず、代わりにエディターの {name} を使う。",
                 "Nothing is downloaded. The editor's {name} is used for {url}."
             ));
             return Ok(path);
         }
-        if self.call.input.is_terminal && pasted.is_none_or(|it| it.path != path) {
+
+        if self.call.input.is_terminal && pasted.is_none_or(|pasting| pasting.path != path) {
             self.note(&localized!(
                 "ダウンロードはシミュレートされない。続けるには、{url} の内容を {name} に貼り付ける。",
                 "Downloads are not simulated. To go on, paste the contents of {url} into {name}."

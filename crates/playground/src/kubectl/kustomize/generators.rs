@@ -1,4 +1,8 @@
 //! `configMapGenerator` and `secretGenerator`, and the hashes in the names of their objects.
+//!
+//! Source: kustomize v5.7 `api/internal/generators` and `api/hasher`.
+//!
+//! Not modeled: `behavior`, and files that are not text. They are refused.
 
 use super::{Builder, Resource, check_unread};
 use crate::error::{Error, Result};
@@ -14,6 +18,7 @@ use serde_json::{Map, Value, json};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
+/// An item of either list.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Generator {
@@ -28,6 +33,7 @@ pub(super) struct Generator {
     others: Map<String, Value>,
 }
 
+/// The `options` of one generator, or the `generatorOptions` of all.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct Options {
@@ -37,7 +43,26 @@ pub(super) struct Options {
     immutable: bool,
 }
 
+impl Options {
+    fn apply_to(&self, resource: &mut Resource) {
+        let manifest = &mut resource.manifest;
+        for (key, annotation) in &self.annotations {
+            manifest["metadata"]["annotations"][key] = json!(annotation);
+        }
+        for (key, label) in &self.labels {
+            manifest["metadata"]["labels"][key] = json!(label);
+        }
+        if self.immutable {
+            manifest.set("/immutable", true);
+        }
+        if self.disable_name_suffix_hash {
+            resource.needs_hash = false;
+        }
+    }
+}
+
 impl Generator {
+    /// Returns its ConfigMap or Secret. Its own options take precedence over the `common` ones.
     pub(super) fn run(
         &self,
         kind: Kind,
@@ -45,47 +70,47 @@ impl Generator {
         builder: &mut Builder<'_, '_, '_>,
     ) -> Result<Resource> {
         check_unread(&self.others)?;
-        let (name, is_secret) = (&self.name, kind == Kind::SECRET);
+        let mut resource = Resource {
+            kind,
+            manifest: self.manifest(kind, self.entries(builder)?)?,
+            needs_hash: true,
+        };
+        common.apply_to(&mut resource);
+        self.options.apply_to(&mut resource);
+
+        // The common options are copied into every object.
+        builder.count(resource.manifest["metadata"].to_string().len())?;
+        Ok(resource)
+    }
+
+    /// Returns the object that holds these entries. Rejects a key that is repeated.
+    fn manifest(&self, kind: Kind, entries: Vec<(String, String)>) -> Result<Value> {
+        let name = &self.name;
+        let is_secret = kind == Kind::SECRET;
         let mut manifest =
             json!({"apiVersion": "v1", "kind": kind.name(), "metadata": {"name": name}});
         manifest.set(meta::NAMESPACE, self.namespace.clone());
-        manifest.set(
-            "/type",
-            self.r#type.as_deref().or(is_secret.then_some("Opaque")),
-        );
-        manifest.set("/data", is_secret.then(Map::new));
-        for (key, text) in self.entries(builder)? {
+        manifest.set("/type", self.r#type.clone());
+        if is_secret {
+            manifest.set_default("/type", "Opaque");
+            manifest.set("/data", Map::new());
+        }
+
+        for (key, text) in entries {
             if manifest["data"][&key].is_string() {
                 return Err(Error::client(format!(
                     "configmap {name} illegally repeats the key `{key}`"
                 )));
-            } else if text.contains(char::REPLACEMENT_CHARACTER) {
+            }
+            if text.contains(char::REPLACEMENT_CHARACTER) {
                 return Err(Error::not_simulated_in("binaryData", key));
             }
             manifest["data"][key] = if is_secret { encode(&text) } else { text }.into();
         }
-        let mut needs_hash = true;
-        for options in [common, &self.options] {
-            for (field, entries) in [
-                ("annotations", &options.annotations),
-                ("labels", &options.labels),
-            ] {
-                for (key, value) in entries {
-                    manifest["metadata"][field][key] = json!(value);
-                }
-            }
-            manifest.set_default("/immutable", options.immutable.then_some(true));
-            needs_hash &= !options.disable_name_suffix_hash;
-        }
-        // The common options are copied into every object.
-        builder.count(manifest["metadata"].to_string().len())?;
-        Ok(Resource {
-            kind,
-            manifest,
-            needs_hash,
-        })
+        Ok(manifest)
     }
 
+    /// Returns the keys and texts of its `envs`, `literals` and `files`, in that order.
     fn entries(&self, builder: &mut Builder<'_, '_, '_>) -> Result<Vec<(String, String)>> {
         let mut entries = Vec::new();
         for path in &self.envs {
@@ -123,62 +148,74 @@ fn encode(text: &str) -> String {
         return encoded;
     }
     let lines = encoded.as_bytes().chunks(WIDTH);
-    lines.map(|it| String::from_utf8_lossy(it) + "\n").collect()
-}
-
-/// Source: kustomize `api/hasher`, which reads the name and missing data as empty strings.
-fn hash(manifest: &Value) -> String {
-    /// The hexadecimal digits, without those that could spell a word.
-    const DIGITS: &[u8; 16] = b"gh2k456789mbcdtf";
-    let mut hashed = json!({"data": manifest["data"], "kind": manifest["kind"], "name": ""});
-    hashed.set_default("/data", "");
-    hashed.set("/type", manifest["type"].clone());
-    let mut text = hashed.to_string();
-    // Go escapes these in JSON.
-    for character in ['<', '>', '&', '\u{2028}', '\u{2029}'] {
-        text = text.replace(character, &format!("\\u{:04x}", u32::from(character)));
-    }
-    let digits = Sha256::digest(text)
-        .into_iter()
-        .flat_map(|it| [it >> 4, it & 15]);
-    digits
-        .take(10)
-        .map(|it| char::from(DIGITS[usize::from(it)]))
+    lines
+        .map(|line| String::from_utf8_lossy(line) + "\n")
         .collect()
 }
 
 /// Gives the generated objects their final names, and updates the references to them.
 pub(super) fn append_hashes(resources: &mut [Resource]) -> Result {
     let mut names = BTreeMap::new();
-    for resource in resources.iter_mut().filter(|it| it.needs_hash) {
+    for resource in resources.iter_mut().filter(|resource| resource.needs_hash) {
         let key = resource.key();
         let name = format!("{}-{}", key.name, hash(&resource.manifest));
         resource.manifest.set(meta::NAME, &*name);
         names.insert(key, name);
     }
-    // kustomize does not know the fields of custom kinds.
-    for resource in resources.iter_mut().filter(|it| !it.kind.info().is_custom) {
-        let (key, manifest) = (resource.key(), &mut resource.manifest);
-        // It would follow some of the names in these fields.
-        let field = match key.kind.name() {
-            "Ingress" => meta::ANNOTATIONS,
-            "StorageClass" => "/parameters",
-            _ => "/rules",
-        };
-        let text = manifest.at(field).to_string();
-        if names
-            .keys()
-            .any(|it| text.contains(&format!("\"{}\"", it.name)))
-        {
-            return Err(key.not_simulated(field));
+
+    for resource in resources {
+        // kustomize does not know the fields of custom kinds.
+        if !resource.kind.info().is_custom {
+            let key = resource.key();
+            check_untyped_references(&key, &resource.manifest, &names)?;
+            rename_references(key.kind.schema(), &mut resource.manifest, &key, &names);
         }
-        rename_references(key.kind.schema(), manifest, &key, &names);
     }
     Ok(())
 }
 
-/// Replaces the old names in a part of the object `owner`.
-fn rename_references(ty: Type, value: &mut Value, owner: &Key, names: &BTreeMap<Key, String>) {
+/// Returns the ten characters that are appended to the name of a generated object.
+fn hash(manifest: &Value) -> String {
+    /// The hexadecimal digits, without those that could spell a word.
+    const DIGITS: &[u8; 16] = b"gh2k456789mbcdtf";
+    // kustomize reads the name and missing data as empty strings.
+    let mut hashed = json!({"data": manifest["data"], "kind": manifest["kind"], "name": ""});
+    hashed.set_default("/data", "");
+    hashed.set("/type", manifest["type"].clone());
+
+    let mut text = hashed.to_string();
+    // Go escapes these in JSON.
+    for character in ['<', '>', '&', '\u{2028}', '\u{2029}'] {
+        text = text.replace(character, &format!("\\u{:04x}", u32::from(character)));
+    }
+    Sha256::digest(text)
+        .into_iter()
+        .flat_map(|byte| [byte >> 4, byte & 15])
+        .take(10)
+        .map(|digit| char::from(DIGITS[usize::from(digit)]))
+        .collect()
+}
+
+/// Refuses an old name in a field where kustomize would replace some, but whose type does not tell
+/// which.
+fn check_untyped_references(key: &Key, manifest: &Value, names: &BTreeMap<Key, String>) -> Result {
+    let field = match key.kind.name() {
+        "Ingress" => meta::ANNOTATIONS,
+        "StorageClass" => "/parameters",
+        _ => "/rules",
+    };
+    let text = manifest.at(field).to_string();
+    if names
+        .keys()
+        .any(|old| text.contains(&format!("\"{}\"", old.name)))
+    {
+        return Err(key.not_simulated(field));
+    }
+    Ok(())
+}
+
+/// Replaces the old names in a part of the object `owner`, which has the type `ty`.
+fn rename_references(ty: Type, part: &mut Value, owner: &Key, names: &BTreeMap<Key, String>) {
     let reference = match ty.0 {
         "ConfigMapEnvSource"
         | "ConfigMapKeySelector"
@@ -191,14 +228,15 @@ fn rename_references(ty: Type, value: &mut Value, owner: &Key, names: &BTreeMap<
         _ => None,
     };
     if let Some((kind, field)) = reference
-        && let Some(name) = names.get(&owner.sibling(kind, value.text(field)))
+        && let Some(name) = names.get(&owner.sibling(kind, part.text(field)))
     {
-        value.set(field, &**name);
+        part.set(field, &**name);
     }
-    for item in value.as_array_mut().into_iter().flatten() {
-        rename_references(ty.item(), item, owner, names);
+
+    for element in part.as_array_mut().into_iter().flatten() {
+        rename_references(ty.item(), element, owner, names);
     }
-    for (name, child) in value.as_object_mut().into_iter().flatten() {
+    for (name, child) in part.as_object_mut().into_iter().flatten() {
         if let Some(field) = ty.field(name) {
             rename_references(field.ty, child, owner, names);
         }
