@@ -1,4 +1,8 @@
-//! The verbs and flags that are simulated. The doc comments are their `--help`.
+//! The verbs and flags that are simulated. The doc comments are their `--help`, so changing one
+//! changes the output.
+//!
+//! Source: kubectl v1.34 `pkg/cmd`. `typos.yaml` lists the real verbs and flags that are missing
+//! here, which are refused as not simulated.
 
 use clap::{ArgAction, Args, Parser, Subcommand, ValueEnum};
 use tsunagu_manifests::parse_age;
@@ -8,7 +12,7 @@ use tsunagu_model::time::Millis;
 /// Read and change the simulated cluster
 #[derive(Parser)]
 #[command(name = "kubectl", args_override_self = true)]
-pub(crate) struct Kubectl {
+pub(crate) struct KubectlLine {
     /// The namespace of the objects
     #[arg(short, long, global = true)]
     pub(crate) namespace: Option<String>,
@@ -16,11 +20,11 @@ pub(crate) struct Kubectl {
     #[arg(long, global = true)]
     kubeconfig: Option<String>,
     #[command(subcommand)]
-    pub(crate) verb: Verb,
+    pub(crate) verb: KubectlCommand,
 }
 
 #[derive(Subcommand)]
-pub(crate) enum Verb {
+pub(crate) enum KubectlCommand {
     /// List objects
     Get(Get),
     /// Show objects with their events
@@ -49,7 +53,7 @@ pub(crate) enum Verb {
         #[command(flatten)]
         manifests: Manifests,
         #[command(subcommand)]
-        generator: Option<Generator>,
+        generator: Option<CreateCommand>,
     },
     /// Replace objects with those in files
     Replace {
@@ -86,7 +90,7 @@ pub(crate) enum Verb {
     },
     /// Restart, pause, watch, list or undo rollouts
     #[command(subcommand)]
-    Rollout(Rollout),
+    Rollout(RolloutCommand),
     /// Wait for objects
     Wait {
         #[command(flatten)]
@@ -256,7 +260,7 @@ pub(crate) struct Get {
 }
 
 #[derive(Subcommand)]
-pub(crate) enum Generator {
+pub(crate) enum CreateCommand {
     /// Create a ConfigMap
     #[command(alias = "cm")]
     Configmap(Entries),
@@ -264,7 +268,7 @@ pub(crate) enum Generator {
     #[command(alias = "cj")]
     Cronjob {
         #[command(flatten)]
-        container: Container,
+        container: NewContainer,
         /// When it runs, in the format of cron
         #[arg(long)]
         schedule: String,
@@ -276,16 +280,16 @@ pub(crate) enum Generator {
     #[command(alias = "deploy")]
     Deployment {
         #[command(flatten)]
-        container: Container,
+        container: NewContainer,
         /// The number of pods
         #[arg(short, long, default_value_t = 1)]
         replicas: u32,
     },
     /// Create a Job
-    #[command(mut_arg("image", |it| it.required(false).default_value("").hide_default_value(true)))]
+    #[command(mut_arg("image", |image| image.required(false).default_value("").hide_default_value(true)))]
     Job {
         #[command(flatten)]
-        container: Container,
+        container: NewContainer,
         /// cronjob/NAME, instead of an image
         #[arg(long, conflicts_with = "words")]
         from: Option<String>,
@@ -359,7 +363,7 @@ pub(crate) struct Entries {
 }
 
 #[derive(Args)]
-pub(crate) struct Container {
+pub(crate) struct NewContainer {
     /// The name of the object
     pub(crate) name: String,
     /// The command, after --
@@ -375,11 +379,11 @@ pub(crate) struct Container {
 #[derive(Args)]
 pub(crate) struct Run {
     #[command(flatten)]
-    pub(crate) container: Container,
+    pub(crate) container: NewContainer,
     #[command(flatten)]
     pub(crate) sending: Sending,
     #[command(flatten)]
-    pub(crate) terminal: Terminal,
+    pub(crate) streams: StreamFlags,
     /// Use the words as the command, and not as its arguments
     #[arg(long)]
     pub(crate) command: bool,
@@ -427,7 +431,7 @@ pub(crate) struct Expose {
 }
 
 #[derive(Args)]
-pub(crate) struct Terminal {
+pub(crate) struct StreamFlags {
     /// Pass the standard input on
     #[arg(short = 'i', long)]
     pub(crate) stdin: bool,
@@ -450,7 +454,7 @@ pub(crate) struct Exec {
     #[arg(short, long)]
     pub(crate) container: Option<String>,
     #[command(flatten)]
-    pub(crate) terminal: Terminal,
+    pub(crate) streams: StreamFlags,
 }
 
 #[derive(Args)]
@@ -556,7 +560,7 @@ pub(crate) struct Delete {
 }
 
 #[derive(Subcommand)]
-pub(crate) enum Rollout {
+pub(crate) enum RolloutCommand {
     /// List the revisions
     History {
         #[command(flatten)]
@@ -653,6 +657,6 @@ pub(crate) enum Config {
 fn duration(text: &str) -> Result<Millis, &'static str> {
     let seconds = text.parse().ok().or_else(|| parse_age(text));
     seconds
-        .map(|it: u64| Millis(it.saturating_mul(1000)))
+        .map(|seconds: u64| Millis(seconds.saturating_mul(1000)))
         .ok_or("expected a duration such as 30s or 5m")
 }

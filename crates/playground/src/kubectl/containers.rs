@@ -121,10 +121,10 @@ impl Kubectl<'_, '_> {
                 "Current versions of kubectl need -- before the command."
             ));
         }
-        let place = self.enter(&args.pod, args.container.as_deref(), args.terminal.quiet)?;
+        let place = self.enter(&args.pod, args.container.as_deref(), args.streams.quiet)?;
         let connection = Connection {
-            sends_input: args.terminal.stdin,
-            lacks_tty: !args.terminal.tty,
+            sends_input: args.streams.stdin,
+            lacks_tty: !args.streams.tty,
             ..Connection::default()
         };
         self.connect(place, &args.words, connection)

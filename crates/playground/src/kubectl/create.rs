@@ -1,6 +1,9 @@
 //! The verbs that create objects: `create`, `run` and `expose`.
 
-use super::args::{Budget, Container, Entries, Expose, Generator, Manifests, Run, Secret, Sending};
+use super::args::{
+    Budget, CreateCommand, Entries, Expose, Manifests, NewContainer, Run, Secret, Sending,
+};
+use super::files::env_lines;
 use super::{Connection, Kubectl};
 use crate::controllers::job_of;
 use crate::error::{Error, Result};
@@ -23,14 +26,7 @@ fn pair(text: &str) -> Result<(String, Value)> {
     Ok((name.into(), value.into()))
 }
 
-/// Returns the lines of an env file that are neither empty nor comments.
-pub(super) fn env_lines(text: &str) -> impl Iterator<Item = &str> {
-    text.lines()
-        .map(str::trim_start)
-        .filter(|it| !it.is_empty() && !it.starts_with('#'))
-}
-
-impl Container {
+impl NewContainer {
     /// Returns the container, with its words as `command` or as `args`.
     fn to_json(&self, name: &str, words: &str) -> Value {
         let ports = self.port.map(|port| json!([{"containerPort": port}]));
@@ -115,7 +111,7 @@ impl Kubectl<'_, '_> {
         self.send_new(&key, manifest, sending, outcome)
     }
 
-    pub(super) fn create(&mut self, args: &Manifests, generator: Option<Generator>) -> Result {
+    pub(super) fn create(&mut self, args: &Manifests, generator: Option<CreateCommand>) -> Result {
         let (kind, name, manifest) = match generator {
             None => {
                 return self.for_each_manifest(args, "create", |this, key, manifest| {
@@ -123,22 +119,24 @@ impl Kubectl<'_, '_> {
                         .map(drop)
                 });
             }
-            Some(Generator::Namespace { name }) => (Kind::NAMESPACE, name, json!({})),
-            Some(Generator::Serviceaccount { name }) => (Kind::SERVICE_ACCOUNT, name, json!({})),
-            Some(Generator::Poddisruptionbudget(it)) => {
+            Some(CreateCommand::Namespace { name }) => (Kind::NAMESPACE, name, json!({})),
+            Some(CreateCommand::Serviceaccount { name }) => {
+                (Kind::SERVICE_ACCOUNT, name, json!({}))
+            }
+            Some(CreateCommand::Poddisruptionbudget(it)) => {
                 (Kind::BUDGET, it.name.clone(), it.to_json()?)
             }
-            Some(Generator::Quota { name, hard, scopes }) => {
+            Some(CreateCommand::Quota { name, hard, scopes }) => {
                 let hard: Value = hard.iter().map(|it| pair(it)).collect::<Result<_>>()?;
                 let spec = json!({"hard": hard, "scopes": non_empty(scopes)});
                 (Kind::QUOTA, name, json!({"spec": spec}))
             }
-            Some(Generator::Configmap(entries)) => (
+            Some(CreateCommand::Configmap(entries)) => (
                 Kind::CONFIG_MAP,
                 entries.name.clone(),
                 json!({"data": self.read_entries(&entries)?}),
             ),
-            Some(Generator::Secret(Secret::Generic(entries))) => {
+            Some(CreateCommand::Secret(Secret::Generic(entries))) => {
                 let data = self
                     .read_entries(&entries)?
                     .into_iter()
@@ -149,7 +147,7 @@ impl Kubectl<'_, '_> {
                     json!({"data": Value::from_iter(data)}),
                 )
             }
-            Some(Generator::Job { container, from }) => {
+            Some(CreateCommand::Job { container, from }) => {
                 let job = match (from, container.image.is_empty()) {
                     (None, false) => container.to_job("Never"),
                     (Some(source), true) => self.job_from(&source)?,
@@ -157,7 +155,7 @@ impl Kubectl<'_, '_> {
                 };
                 (Kind::JOB, container.name, job)
             }
-            Some(Generator::Cronjob {
+            Some(CreateCommand::Cronjob {
                 container,
                 schedule,
                 restart,
@@ -167,7 +165,7 @@ impl Kubectl<'_, '_> {
                 let spec = json!({"jobTemplate": job, "schedule": schedule});
                 (Kind::CRON_JOB, container.name, json!({"spec": spec}))
             }
-            Some(Generator::Deployment {
+            Some(CreateCommand::Deployment {
                 container,
                 replicas,
             }) => {
@@ -280,7 +278,7 @@ impl Kubectl<'_, '_> {
     }
 
     pub(super) fn run_pod(&mut self, args: &Run) -> Result {
-        let (name, terminal) = (&args.container.name, &args.terminal);
+        let (name, terminal) = (&args.container.name, &args.streams);
         let attaches = (args.attach || terminal.stdin) && args.sending.dry_run.is_none();
         if args.rm && !attaches {
             return Err(Error::client(

@@ -1,6 +1,7 @@
 //! The verbs that only read objects: `get`, `describe`, `events`, `api-resources` and `why`.
 
 use super::args::{Get, Targets};
+use super::selection::TargetScope;
 use super::{Formatter, Kubectl, Question};
 use crate::error::{Error, Result};
 use crate::json::{JsonExt, plain};
@@ -98,11 +99,12 @@ impl Kubectl<'_, '_> {
         }
         check_format(&args.output, true)?;
         let targets = args.targets.or_all();
-        let (keys, mut kinds) = self.scope(&targets)?;
+        let scope = self.scope(&targets)?;
+        let (keys, mut kinds) = (scope.keys.clone(), scope.kinds.clone());
         if (keys.iter().map(|it| &it.kind).chain(&kinds)).any(|it| *it == Kind::ENDPOINTS) {
             self.warn("Warning: v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice");
         }
-        let mut objects = self.select_in(&targets, &keys, &kinds)?;
+        let mut objects = self.select_in(&targets, &scope)?;
         if args.subresource.is_some() && !kinds.is_empty() {
             return Err(Error::client(
                 "subresource cannot be used when bulk resources are specified",
@@ -296,7 +298,7 @@ impl Kubectl<'_, '_> {
 
     pub(super) fn describe(&mut self, targets: &Targets) -> Result {
         let targets = targets.or_all();
-        let (mut keys, kinds) = self.scope(&targets)?;
+        let TargetScope { mut keys, kinds } = self.scope(&targets)?;
         // A name that does not exist is a prefix.
         for key in std::mem::take(&mut keys) {
             let is_match = |it: &Key| {
@@ -313,7 +315,7 @@ impl Kubectl<'_, '_> {
             );
             keys.extend(if found.is_empty() { vec![key] } else { found });
         }
-        let objects = self.select_in(&targets, &keys, &kinds)?;
+        let objects = self.select_in(&targets, &TargetScope { keys, kinds })?;
         if objects.is_empty() && !self.has_failed() {
             self.warn_empty("resources", !targets.all_namespaces);
         }

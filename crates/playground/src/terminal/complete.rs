@@ -5,7 +5,7 @@
 use super::sim::Sim;
 use super::workstation::PROGRAMS;
 use super::{Foreground, Terminal};
-use crate::kubectl::args::Kubectl;
+use crate::kubectl::args::KubectlLine;
 use crate::runtime::Place;
 use crate::store::Kind;
 use clap::{Command, CommandFactory};
@@ -52,7 +52,7 @@ impl Terminal {
             ["etcdctl"] => owned(&["endpoint", "member"]),
             ["etcdctl", "endpoint"] => owned(&["health", "status"]),
             ["etcdctl", "member"] => owned(&["list"]),
-            ["kubectl" | "k", rest @ ..] => self.arguments(Kubectl::command(), rest, partial),
+            ["kubectl" | "k", rest @ ..] => self.arguments(KubectlLine::command(), rest, partial),
             ["sim", rest @ ..] => self.arguments(Sim::command(), rest, partial),
             _ => self.paths(partial),
         }

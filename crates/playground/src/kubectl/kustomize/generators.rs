@@ -7,7 +7,7 @@
 use super::{Builder, Resource, check_unread};
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
-use crate::kubectl::create::env_lines;
+use crate::kubectl::files::env_lines;
 use crate::objects::meta;
 use crate::store::schema::Type;
 use crate::store::{Key, Kind};
