@@ -1,22 +1,28 @@
 //! kubectl, as a program of the shell and a client of [`Cluster`].
 
+mod apply;
 pub(crate) mod args;
-mod change;
 mod connection;
 mod containers;
 mod create;
+mod delete;
 mod diff;
 mod downloads;
+mod edit;
 mod explain;
 mod files;
 mod functions;
 mod kustomize;
+mod label;
 mod nodes;
 mod parse;
+mod patch;
 mod print;
 mod rollout;
 mod selection;
+mod send;
 mod server;
+mod set;
 mod subresources;
 mod wait;
 mod waiting;
@@ -102,19 +108,10 @@ impl Kubectl<'_, '_> {
                 self.for_each(&args.targets, |this, it| this.expose(it, &args))
             }
             KubectlCommand::Edit(targets) => self.edit(&targets),
-            KubectlCommand::Patch(args) if args.targets.all || args.targets.has_selector() => {
-                Err(Error::client("patch takes names, not --all or a selector"))
-            }
-            KubectlCommand::Patch(args) => {
-                self.for_each(&args.targets, |this, it| this.patch(it, &args))
-            }
-            KubectlCommand::Label(args) => self.change_each(args, |this, it, changes, args| {
-                this.set_metadata(it, "labels", changes, args)
-            }),
-            KubectlCommand::Annotate(args) => self.change_each(args, |this, it, changes, args| {
-                this.set_metadata(it, "annotations", changes, args)
-            }),
-            KubectlCommand::Set(Set::Image(args)) => self.change_each(args, Kubectl::set_image),
+            KubectlCommand::Patch(args) => self.patch(&args),
+            KubectlCommand::Label(args) => self.label(args),
+            KubectlCommand::Annotate(args) => self.annotate(args),
+            KubectlCommand::Set(Set::Image(args)) => self.set_image(args),
             KubectlCommand::Taint(args) => self.change_each(args, Kubectl::taint),
             KubectlCommand::Delete(args) => self.delete(&args),
             KubectlCommand::Scale { targets, replicas } => {

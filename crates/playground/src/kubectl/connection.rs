@@ -4,7 +4,7 @@
 //! remote process waits for. The shell calls it again, and it goes on from its [`Connection`].
 
 use super::Kubectl;
-use super::change::deletion;
+use super::send::deletion;
 use crate::error::{Error, Result};
 use crate::runtime::{KILLED, Place, ProcessId};
 use crate::store::{DeleteOptions, Key};

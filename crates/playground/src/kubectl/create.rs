@@ -1,5 +1,6 @@
 //! The verbs that create objects: `create`, `run` and `expose`.
 
+use super::apply::FileVerb;
 use super::args::{
     Budget, CreateCommand, Entries, Expose, Manifests, NewContainer, Run, Secret, Sending,
 };
@@ -12,7 +13,7 @@ use crate::objects::pod::parse_image;
 use crate::objects::{PodSpecExt, ResourceExt, meta};
 use crate::runtime::Place;
 use crate::store::validate::remove_unknown_fields;
-use crate::store::{Key, Kind, Object};
+use crate::store::{Kind, Object};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Map, Value, json};
@@ -75,21 +76,6 @@ impl Budget {
 }
 
 impl Kubectl<'_, '_> {
-    pub(super) fn send_new(
-        &mut self,
-        key: &Key,
-        manifest: Value,
-        sending: &Sending,
-        outcome: &str,
-    ) -> Result<Object> {
-        self.send(
-            (key, manifest),
-            sending,
-            [outcome; 2],
-            |cluster, key, manifest| Ok((cluster.create(key, manifest)?, true)),
-        )
-    }
-
     /// Creates an object from flags.
     fn generate(
         &mut self,
@@ -108,15 +94,18 @@ impl Kubectl<'_, '_> {
         json_patch::merge(&mut manifest, &identity);
         let key = kind.key(self.namespace(), name);
         remove_unknown_fields(&key, &mut manifest)?;
-        self.send_new(&key, manifest, sending, outcome)
+        let object = self.send_create(&key, manifest, sending)?;
+        if !outcome.is_empty() || sending.output.is_some() {
+            self.report(&object, sending, outcome)?;
+        }
+        Ok(object)
     }
 
     pub(super) fn create(&mut self, args: &Manifests, generator: Option<CreateCommand>) -> Result {
         let (kind, name, manifest) = match generator {
             None => {
-                return self.for_each_manifest(args, "create", |this, key, manifest| {
-                    this.send_new(key, manifest, &args.sending, "created")
-                        .map(drop)
+                return self.for_each_manifest(args, FileVerb::Create, |kubectl, key, manifest| {
+                    kubectl.create_and_report(key, manifest, &args.sending, "created")
                 });
             }
             Some(CreateCommand::Namespace { name }) => (Kind::NAMESPACE, name, json!({})),
