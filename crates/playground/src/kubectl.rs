@@ -6,12 +6,16 @@ mod connection;
 mod containers;
 mod create;
 mod delete;
+mod describe;
 mod diff;
 mod downloads;
 mod edit;
+mod events;
 mod explain;
 mod files;
 mod functions;
+mod get;
+mod info;
 mod kustomize;
 mod label;
 mod nodes;
@@ -24,17 +28,18 @@ mod send;
 mod server;
 mod set;
 mod subresources;
+mod table;
 mod wait;
 mod waiting;
+mod why;
 
 pub(crate) use connection::Connection;
 pub(crate) use functions::Formatter;
 pub(crate) use parse::parse_arguments;
 
 use crate::cluster::Cluster;
-use crate::controllers::API_ADDRESS;
 use crate::error::{Error, Result};
-use crate::runtime::{Place, ProcessId, VERSION};
+use crate::runtime::{Place, ProcessId};
 use crate::store::Object;
 use crate::why::Question;
 use args::{Changes, Config, KubectlCommand, RolloutCommand, Set};
@@ -94,8 +99,8 @@ impl Kubectl<'_, '_> {
                 object,
                 types,
                 all_namespaces,
-            } => self.events(object, &types, all_namespaces),
-            KubectlCommand::Why(targets) => self.why(&targets),
+            } => self.events(object.as_deref(), &types, all_namespaces),
+            KubectlCommand::Why(targets) => self.why(targets),
             KubectlCommand::Apply(manifests) => self.apply(&manifests),
             KubectlCommand::Diff(sources) => self.diff(&sources),
             KubectlCommand::Create {
@@ -159,19 +164,8 @@ impl Kubectl<'_, '_> {
             KubectlCommand::Config(config) => self.config(config),
             KubectlCommand::Explain { field, recursive } => self.explain(&field, recursive),
             KubectlCommand::ApiResources => self.api_resources(),
-            KubectlCommand::ClusterInfo => {
-                self.print(format!(
-                    "Kubernetes control plane is running at https://{API_ADDRESS}:6443"
-                ));
-                Ok(())
-            }
-            KubectlCommand::Version { client } => {
-                self.print(format!("Client Version: {VERSION}"));
-                if !client {
-                    self.print(format!("Server Version: {VERSION}"));
-                }
-                Ok(())
-            }
+            KubectlCommand::ClusterInfo => self.cluster_info(),
+            KubectlCommand::Version { client } => self.version(client),
         }
     }
 

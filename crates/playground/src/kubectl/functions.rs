@@ -8,7 +8,7 @@ mod columns;
 mod fields;
 mod text;
 
-pub(super) use text::align;
+pub(super) use text::{NONE, align};
 
 use crate::error::Result;
 use crate::json::JsonExt;

@@ -78,7 +78,7 @@ impl Kubectl<'_, '_> {
     /// Prints an object in the format of `-o`, or else its name and what has happened to it.
     pub(super) fn report(&mut self, object: &Object, sending: &Sending, outcome: &str) -> Result {
         if let Some(format) = &sending.output {
-            return self.print_as(format, std::slice::from_ref(object), true);
+            return self.print_object(format, object);
         }
         let suffix = dry_run_suffix(sending.dry_run);
         self.print(format!("{} {outcome}{suffix}", object.key));

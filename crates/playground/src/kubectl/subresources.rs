@@ -57,7 +57,7 @@ impl Kubectl<'_, '_> {
 
         let result = self.subresource(&self.cluster.get(key)?, Some(name))?;
         match &sending.output {
-            Some(format) => self.print_as(format, &[result], true)?,
+            Some(format) => self.print_object(format, &result)?,
             None if is_changed => self.print(format!("{subject} patched")),
             None => self.print(format!("{subject} patched (no change)")),
         }
