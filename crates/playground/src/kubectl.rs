@@ -12,6 +12,7 @@ mod downloads;
 mod edit;
 mod events;
 mod explain;
+mod expose;
 mod files;
 mod functions;
 mod get;
@@ -23,6 +24,7 @@ mod parse;
 mod patch;
 mod print;
 mod rollout;
+mod run;
 mod selection;
 mod send;
 mod server;
@@ -42,7 +44,7 @@ use crate::error::{Error, Result};
 use crate::runtime::{Place, ProcessId};
 use crate::store::Object;
 use crate::why::Question;
-use args::{Changes, Config, KubectlCommand, RolloutCommand, Set};
+use args::{Changes, Config, KubectlCommand, Set};
 use std::fmt::Display;
 use tsunagu_i18n::{Text, localized};
 use tsunagu_shell::{Call, STDERR};
@@ -106,12 +108,10 @@ impl Kubectl<'_, '_> {
             KubectlCommand::Create {
                 manifests,
                 generator,
-            } => self.create(&manifests, generator),
+            } => self.create(&manifests, generator.as_ref()),
             KubectlCommand::Replace { manifests, force } => self.replace(&manifests, force),
             KubectlCommand::Run(args) => self.run_pod(&args),
-            KubectlCommand::Expose(args) => {
-                self.for_each(&args.targets, |this, it| this.expose(it, &args))
-            }
+            KubectlCommand::Expose(args) => self.expose(&args),
             KubectlCommand::Edit(targets) => self.edit(&targets),
             KubectlCommand::Patch(args) => self.patch(&args),
             KubectlCommand::Label(args) => self.label(args),
@@ -119,32 +119,8 @@ impl Kubectl<'_, '_> {
             KubectlCommand::Set(Set::Image(args)) => self.set_image(args),
             KubectlCommand::Taint(args) => self.change_each(args, Kubectl::taint),
             KubectlCommand::Delete(args) => self.delete(&args),
-            KubectlCommand::Scale { targets, replicas } => {
-                self.for_each(&targets, |this, it| this.scale(it, replicas))
-            }
-            KubectlCommand::Rollout(RolloutCommand::History { targets, revision }) => {
-                self.for_each(&targets.or_all(), |this, it| this.history(it, revision))
-            }
-            KubectlCommand::Rollout(RolloutCommand::Pause(targets)) => {
-                self.for_each(&targets.or_all(), |this, it| this.pause(it, true))
-            }
-            KubectlCommand::Rollout(RolloutCommand::Resume(targets)) => {
-                self.for_each(&targets.or_all(), |this, it| this.pause(it, false))
-            }
-            KubectlCommand::Rollout(RolloutCommand::Restart(targets)) => {
-                self.for_each(&targets.or_all(), Kubectl::restart)
-            }
-            KubectlCommand::Rollout(RolloutCommand::Status {
-                targets,
-                timeout,
-                watch,
-            }) => self.for_each(&targets.or_all(), |this, it| {
-                this.rollout_status(it, timeout, watch)
-            }),
-            KubectlCommand::Rollout(RolloutCommand::Undo {
-                targets,
-                to_revision,
-            }) => self.for_each(&targets.or_all(), |this, it| this.undo(it, to_revision)),
+            KubectlCommand::Scale { targets, replicas } => self.scale(&targets, replicas),
+            KubectlCommand::Rollout(command) => self.rollout(command),
             KubectlCommand::Wait {
                 targets,
                 condition,

@@ -1,180 +1,85 @@
-//! The verbs that create objects: `create`, `run` and `expose`.
+//! `kubectl create`, from files or from flags. `run` and `expose` build on the second form.
+//!
+//! Source: kubectl v1.34 `pkg/cmd/create`.
 
 use super::apply::FileVerb;
-use super::args::{
-    Budget, CreateCommand, Entries, Expose, Manifests, NewContainer, Run, Secret, Sending,
-};
-use super::files::env_lines;
-use super::{Connection, Kubectl};
 use crate::controllers::job_of;
 use crate::error::{Error, Result};
 use crate::json::{JsonExt, non_empty};
+use crate::kubectl::Kubectl;
+use crate::kubectl::args::{Budget, CreateCommand, Entries, Manifests, NewContainer, Secret};
+use crate::kubectl::files::env_lines;
+use crate::objects::meta;
 use crate::objects::pod::parse_image;
-use crate::objects::{PodSpecExt, ResourceExt, meta};
-use crate::runtime::Place;
 use crate::store::validate::remove_unknown_fields;
-use crate::store::{Kind, Object};
+use crate::store::{Key, Kind};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Map, Value, json};
-use tsunagu_model::cluster::{Operator, PodId};
-use tsunagu_model::time::Millis;
-
-fn pair(text: &str) -> Result<(String, Value)> {
-    let (name, value) = text
-        .split_once('=')
-        .ok_or_else(|| Error::client(format!("invalid format: {text}, expected key=value")))?;
-    Ok((name.into(), value.into()))
-}
-
-impl NewContainer {
-    /// Returns the container, with its words as `command` or as `args`.
-    fn to_json(&self, name: &str, words: &str) -> Value {
-        let ports = self.port.map(|port| json!([{"containerPort": port}]));
-        json!({
-            "image": self.image,
-            "name": name,
-            "ports": ports,
-            "resources": {},
-            words: non_empty(self.words.clone()),
-        })
-    }
-
-    fn to_job(&self, restart_policy: &str) -> Value {
-        let pod = json!({
-            "containers": [self.to_json(&self.name, "command")],
-            "restartPolicy": restart_policy,
-        });
-        json!({"spec": {"template": {"spec": pod}}})
-    }
-}
-
-impl Budget {
-    fn to_json(&self) -> Result<Value> {
-        let selector = self.selector.as_ref();
-        let selector = selector.ok_or_else(|| Error::client("a selector must be specified"))?;
-        let (field, amount) = match (&self.min_available, &self.max_unavailable) {
-            (Some(amount), None) => Ok(("minAvailable", amount)),
-            (None, Some(amount)) => Ok(("maxUnavailable", amount)),
-            (None, None) => Err("one of min-available or max-unavailable must be specified"),
-            _ => Err("min-available and max-unavailable cannot be both specified"),
-        }
-        .map_err(Error::client)?;
-        let mut labels = Map::new();
-        for requirement in &selector.requirements {
-            let (Operator::In, [value]) = (requirement.operator, &requirement.values[..]) else {
-                return Err(Error::not_simulated(format!(
-                    "--selector {}",
-                    selector.text
-                )));
-            };
-            labels.insert(requirement.key.to_string(), json!(value));
-        }
-        let amount = amount.parse::<i32>().map_or(json!(amount), Value::from);
-        Ok(json!({"spec": {field: amount, "selector": {"matchLabels": labels}}}))
-    }
-}
+use tsunagu_model::cluster::Operator;
 
 impl Kubectl<'_, '_> {
-    /// Creates an object from flags.
-    fn generate(
-        &mut self,
-        kind: Kind,
-        name: &str,
-        mut manifest: Value,
-        sending: &Sending,
-        outcome: &str,
-    ) -> Result<Object> {
+    /// Creates the object that a subcommand describes, or else those in the files.
+    pub(super) fn create(&mut self, args: &Manifests, command: Option<&CreateCommand>) -> Result {
+        let Some(command) = command else {
+            return self.for_each_manifest(args, FileVerb::Create, |kubectl, key, manifest| {
+                kubectl.create_and_report(key, manifest, &args.sending, "created")
+            });
+        };
+        let (kind, name) = command.identity();
+        let mut manifest = self.generate(command)?;
+        let key = self.identify(&mut manifest, kind, name)?;
+        self.create_and_report(&key, manifest, &args.sending, "created")
+    }
+
+    /// Completes a manifest that was made from flags with its kind and its name, and returns its
+    /// key. The manifest has a namespace only if `-n` is given, which shows in a dry run.
+    pub(super) fn identify(&self, manifest: &mut Value, kind: Kind, name: &str) -> Result<Key> {
         let namespace = self.namespace.as_ref().filter(|_| kind.is_namespaced());
         let identity = json!({
             "apiVersion": kind.info().api_version,
             "kind": kind.name(),
             "metadata": {"name": name, "namespace": namespace},
         });
-        json_patch::merge(&mut manifest, &identity);
+        json_patch::merge(manifest, &identity);
+
         let key = kind.key(self.namespace(), name);
-        remove_unknown_fields(&key, &mut manifest)?;
-        let object = self.send_create(&key, manifest, sending)?;
-        if !outcome.is_empty() || sending.output.is_some() {
-            self.report(&object, sending, outcome)?;
-        }
-        Ok(object)
+        remove_unknown_fields(&key, manifest)?;
+        Ok(key)
     }
 
-    pub(super) fn create(&mut self, args: &Manifests, generator: Option<CreateCommand>) -> Result {
-        let (kind, name, manifest) = match generator {
-            None => {
-                return self.for_each_manifest(args, FileVerb::Create, |kubectl, key, manifest| {
-                    kubectl.create_and_report(key, manifest, &args.sending, "created")
-                });
-            }
-            Some(CreateCommand::Namespace { name }) => (Kind::NAMESPACE, name, json!({})),
-            Some(CreateCommand::Serviceaccount { name }) => {
-                (Kind::SERVICE_ACCOUNT, name, json!({}))
-            }
-            Some(CreateCommand::Poddisruptionbudget(it)) => {
-                (Kind::BUDGET, it.name.clone(), it.to_json()?)
-            }
-            Some(CreateCommand::Quota { name, hard, scopes }) => {
-                let hard: Value = hard.iter().map(|it| pair(it)).collect::<Result<_>>()?;
-                let spec = json!({"hard": hard, "scopes": non_empty(scopes)});
-                (Kind::QUOTA, name, json!({"spec": spec}))
-            }
-            Some(CreateCommand::Configmap(entries)) => (
-                Kind::CONFIG_MAP,
-                entries.name.clone(),
-                json!({"data": self.read_entries(&entries)?}),
-            ),
-            Some(CreateCommand::Secret(Secret::Generic(entries))) => {
-                let data = self
-                    .read_entries(&entries)?
-                    .into_iter()
-                    .map(|(key, value)| (key, STANDARD.encode(value.text(""))));
-                (
-                    Kind::SECRET,
-                    entries.name,
-                    json!({"data": Value::from_iter(data)}),
-                )
-            }
-            Some(CreateCommand::Job { container, from }) => {
-                let job = match (from, container.image.is_empty()) {
-                    (None, false) => container.to_job("Never"),
-                    (Some(source), true) => self.job_from(&source)?,
-                    _ => return Err(Error::client("either --image or --from must be specified")),
-                };
-                (Kind::JOB, container.name, job)
-            }
-            Some(CreateCommand::Cronjob {
+    /// Returns the manifest for a subcommand, without what [`Self::identify`] adds.
+    fn generate(&mut self, command: &CreateCommand) -> Result<Value> {
+        match command {
+            CreateCommand::Configmap(entries) => Ok(json!({"data": self.read_entries(entries)?})),
+            CreateCommand::Cronjob {
                 container,
                 schedule,
                 restart,
-            }) => {
-                let mut job = container.to_job(&restart);
-                job.set(meta::NAME, &*container.name);
-                let spec = json!({"jobTemplate": job, "schedule": schedule});
-                (Kind::CRON_JOB, container.name, json!({"spec": spec}))
-            }
-            Some(CreateCommand::Deployment {
+            } => Ok(cron_job(container, schedule, restart)),
+            CreateCommand::Deployment {
                 container,
                 replicas,
-            }) => {
-                let (name, _) = parse_image(&container.image);
-                let metadata = json!({"labels": {"app": container.name}});
-                let pod = json!({"containers": [container.to_json(name, "command")]});
-                let spec = json!({
-                    "replicas": replicas,
-                    "selector": {"matchLabels": metadata["labels"]},
-                    "template": {"metadata": metadata, "spec": pod},
-                });
-                (
-                    Kind::DEPLOYMENT,
-                    container.name.clone(),
-                    json!({"metadata": metadata, "spec": spec}),
-                )
+            } => Ok(deployment(container, *replicas)),
+            CreateCommand::Job { container, from } => match from {
+                None if !container.image.is_empty() => Ok(job(container, "Never")),
+                Some(source) if container.image.is_empty() => self.job_from(source),
+                _ => Err(Error::client("either --image or --from must be specified")),
+            },
+            CreateCommand::Namespace { .. } | CreateCommand::Serviceaccount { .. } => Ok(json!({})),
+            CreateCommand::Poddisruptionbudget(args) => disruption_budget(args),
+            CreateCommand::Quota { hard, scopes, .. } => {
+                let spec = json!({"hard": parse_pairs(hard)?, "scopes": non_empty(scopes.clone())});
+                Ok(json!({"spec": spec}))
             }
-        };
-        self.generate(kind, &name, manifest, &args.sending, "created")
-            .map(drop)
+            CreateCommand::Secret(Secret::Generic(entries)) => {
+                let mut data = self.read_entries(entries)?;
+                for entry in data.values_mut() {
+                    *entry = STANDARD.encode(entry.text("")).into();
+                }
+                Ok(json!({"data": data}))
+            }
+        }
     }
 
     /// Returns the manifest of a Job that runs `cronjob/NAME` now.
@@ -189,150 +94,149 @@ impl Kubectl<'_, '_> {
                 kind.name()
             )));
         }
-        let (mut job, mut owners) = (job_of(&owner), owner.as_owner());
-        owners.set("/0/blockOwnerDeletion", Value::Null);
-        job.set(meta::OWNER_REFERENCES, owners);
+
+        let mut references = owner.as_owner();
+        references.set("/0/blockOwnerDeletion", Value::Null);
+        let mut job = job_of(&owner);
+        job.set(meta::OWNER_REFERENCES, references);
         job.set_default(INSTANTIATE, "manual");
         Ok(job)
     }
 
+    /// Returns the texts of a ConfigMap or a Secret by key. Of two with one key, the later wins.
     fn read_entries(&mut self, args: &Entries) -> Result<Map<String, Value>> {
-        let mut entries = args
-            .from_literal
-            .iter()
-            .map(|it| pair(it))
-            .collect::<Result<Map<_, _>>>()?;
+        let mut entries = parse_pairs(&args.from_literal)?;
         for path in &args.from_env_file {
             for line in env_lines(&self.read_file(path)?) {
-                entries.extend([pair(line)?]);
+                let (key, text) = parse_pair(line)?;
+                entries.insert(key.into(), text.into());
             }
         }
+
         for source in &args.from_file {
-            let (key, path) = source
-                .split_once('=')
-                .map_or((None, source.as_str()), |(key, path)| (Some(key), path));
+            let (key, path) = match source.split_once('=') {
+                Some((key, path)) => (Some(key), path),
+                None => (None, source.as_str()),
+            };
+            // For this flag, `-` is not the standard input.
             let path = if path == "-" { "./-" } else { path };
             for path in self.list_files(path, false).unwrap_or(vec![path.into()]) {
-                entries.insert(
-                    key.or(path.rsplit('/').next()).unwrap_or_default().into(),
-                    self.read_file(&path)?.into(),
-                );
+                let file_name = path.rsplit('/').next().unwrap_or_default();
+                let text = self.read_file(&path)?;
+                entries.insert(key.unwrap_or(file_name).into(), text.into());
             }
         }
         Ok(entries)
     }
+}
 
-    pub(super) fn expose(&mut self, object: &Object, args: &Expose) -> Result {
-        let (pod, selector) = match object.key.kind {
-            Kind::POD => (&object["spec"], object.at(meta::LABELS)),
-            Kind::DEPLOYMENT => (
-                object.at("/spec/template/spec"),
-                object.at("/spec/selector/matchLabels"),
-            ),
-            kind => {
-                return Err(Error::client(format!(
-                    "cannot expose a {}",
-                    kind.singular()
-                )));
-            }
-        };
-        let port = args
-            .port
-            .map(u64::from)
-            .or(pod.at("/containers/0/ports/0/containerPort").as_u64());
-        let port = port
-            .ok_or_else(|| Error::client("couldn't find port via --port flag or introspection"))?;
-        if selector.is_null() {
+impl CreateCommand {
+    /// Returns the kind and the name of the new object.
+    fn identity(&self) -> (Kind, &str) {
+        match self {
+            Self::Configmap(entries) => (Kind::CONFIG_MAP, &entries.name),
+            Self::Cronjob { container, .. } => (Kind::CRON_JOB, &container.name),
+            Self::Deployment { container, .. } => (Kind::DEPLOYMENT, &container.name),
+            Self::Job { container, .. } => (Kind::JOB, &container.name),
+            Self::Namespace { name } => (Kind::NAMESPACE, name),
+            Self::Poddisruptionbudget(args) => (Kind::BUDGET, &args.name),
+            Self::Quota { name, .. } => (Kind::QUOTA, name),
+            Self::Secret(Secret::Generic(entries)) => (Kind::SECRET, &entries.name),
+            Self::Serviceaccount { name } => (Kind::SERVICE_ACCOUNT, name),
+        }
+    }
+}
+
+impl NewContainer {
+    /// Returns the container. Its words go into `words_field`, which is `command` or `args`.
+    pub(super) fn to_json(&self, name: &str, words_field: &str) -> Value {
+        let ports = self.port.map(|port| json!([{"containerPort": port}]));
+        json!({
+            "image": self.image,
+            "name": name,
+            "ports": ports,
+            "resources": {},
+            words_field: non_empty(self.words.clone()),
+        })
+    }
+}
+
+/// Splits `KEY=VALUE`, and rejects a text without `=`.
+pub(super) fn parse_pair(text: &str) -> Result<(&str, &str)> {
+    text.split_once('=')
+        .ok_or_else(|| Error::client(format!("invalid format: {text}, expected key=value")))
+}
+
+/// Turns texts of the form `KEY=VALUE` into a mapping of strings.
+pub(super) fn parse_pairs(pairs: &[String]) -> Result<Map<String, Value>> {
+    let mut mapping = Map::new();
+    for pair in pairs {
+        let (key, text) = parse_pair(pair)?;
+        mapping.insert(key.into(), text.into());
+    }
+    Ok(mapping)
+}
+
+/// Returns a Deployment, whose container is named after its image.
+fn deployment(args: &NewContainer, replicas: u32) -> Value {
+    let (container_name, _) = parse_image(&args.image);
+    let labels = json!({"app": args.name});
+    let pod = json!({"containers": [args.to_json(container_name, "command")]});
+    json!({
+        "metadata": {"labels": labels},
+        "spec": {
+            "replicas": replicas,
+            "selector": {"matchLabels": labels},
+            "template": {"metadata": {"labels": labels}, "spec": pod},
+        },
+    })
+}
+
+fn job(args: &NewContainer, restart_policy: &str) -> Value {
+    let pod = json!({
+        "containers": [args.to_json(&args.name, "command")],
+        "restartPolicy": restart_policy,
+    });
+    json!({"spec": {"template": {"spec": pod}}})
+}
+
+fn cron_job(args: &NewContainer, schedule: &str, restart_policy: &str) -> Value {
+    let mut template = job(args, restart_policy);
+    template.set(meta::NAME, &*args.name);
+    json!({"spec": {"jobTemplate": template, "schedule": schedule}})
+}
+
+/// Returns a PodDisruptionBudget. It needs exactly one bound, and a selector of plain labels.
+fn disruption_budget(args: &Budget) -> Result<Value> {
+    let Some(selector) = &args.selector else {
+        return Err(Error::client("a selector must be specified"));
+    };
+    let (field, bound) = match (&args.min_available, &args.max_unavailable) {
+        (Some(bound), None) => ("minAvailable", bound),
+        (None, Some(bound)) => ("maxUnavailable", bound),
+        (None, None) => {
             return Err(Error::client(
-                "couldn't retrieve selectors: the pod has no labels and cannot be exposed",
+                "one of min-available or max-unavailable must be specified",
             ));
         }
-        let ports = json!([{
-            "port": port,
-            "protocol": "TCP",
-            "targetPort": args.target_port.map_or(port, u64::from),
-        }]);
-        let manifest = json!({
-            "metadata": {"labels": object.at(meta::LABELS)},
-            "spec": {"ports": ports, "selector": selector, "type": args.kind},
-        });
-        self.generate(
-            Kind::SERVICE,
-            args.name.as_deref().unwrap_or(&object.key.name),
-            manifest,
-            &args.sending,
-            "exposed",
-        )
-        .map(drop)
-    }
-
-    pub(super) fn run_pod(&mut self, args: &Run) -> Result {
-        let (name, terminal) = (&args.container.name, &args.streams);
-        let attaches = (args.attach || terminal.stdin) && args.sending.dry_run.is_none();
-        if args.rm && !attaches {
+        (Some(_), Some(_)) => {
             return Err(Error::client(
-                "--rm should only be used for attached containers",
+                "min-available and max-unavailable cannot be both specified",
             ));
         }
-        let mut container = args
-            .container
-            .to_json(name, if args.command { "command" } else { "args" });
-        let variables = args
-            .env
-            .iter()
-            .map(|it| pair(it).map(|(name, value)| json!({"name": name, "value": value})));
-        container.set("/env", non_empty(variables.collect::<Result<Vec<_>>>()?));
-        container.set("/imagePullPolicy", args.image_pull_policy.clone());
-        container.set("/stdin", terminal.stdin.then_some(true));
-        container.set("/tty", terminal.tty.then_some(true));
-        let labels = if args.labels.is_empty() {
-            json!({"run": name})
-        } else {
-            args.labels
-                .iter()
-                .map(|it| pair(it))
-                .collect::<Result<_>>()?
+    };
+
+    let mut labels = Map::new();
+    for requirement in &selector.requirements {
+        let (Operator::In, [label]) = (requirement.operator, &requirement.values[..]) else {
+            return Err(Error::not_simulated(format!(
+                "--selector {}",
+                selector.text
+            )));
         };
-        let mut manifest = json!({
-            "metadata": {"labels": labels},
-            "spec": {
-                "containers": [container],
-                "dnsPolicy": "ClusterFirst",
-                "restartPolicy": args.restart,
-            },
-        });
-        if let Some(overrides) = &args.overrides {
-            json_patch::merge(
-                &mut manifest,
-                &serde_json::from_str(overrides)
-                    .map_err(|it| Error::client(format!("invalid --overrides: {it}")))?,
-            );
-        }
-        let pod = self.generate(
-            Kind::POD,
-            name,
-            manifest,
-            &args.sending,
-            if attaches { "" } else { "created" },
-        )?;
-        let Some(id) = self.cluster.id(&pod).filter(|_| attaches) else {
-            return Ok(());
-        };
-        let place = Place::Container(PodId::from_index(id), pod.spec().init_containers().len());
-        self.wait_until(Some(Millis::minutes(1)), |this| {
-            Ok(this
-                .cluster
-                .runtime
-                .container(place)
-                .is_some_and(|it| it.has_started()))
-        })?;
-        self.attach(
-            place,
-            Connection {
-                sends_input: terminal.stdin,
-                removes: args.rm.then_some(pod.key),
-                ..Connection::default()
-            },
-        )
+        labels.insert(requirement.key.to_string(), json!(label));
     }
+    // A percentage stays a string.
+    let bound = bound.parse::<i32>().map_or(json!(bound), Value::from);
+    Ok(json!({"spec": {field: bound, "selector": {"matchLabels": labels}}}))
 }
