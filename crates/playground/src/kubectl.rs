@@ -2,6 +2,7 @@
 
 mod apply;
 pub(crate) mod args;
+mod config;
 mod connection;
 mod containers;
 mod cp;
@@ -10,6 +11,7 @@ mod delete;
 mod describe;
 mod diff;
 mod downloads;
+mod drain;
 mod edit;
 mod events;
 mod exec;
@@ -22,7 +24,6 @@ mod info;
 mod kustomize;
 mod label;
 mod logs;
-mod nodes;
 mod parse;
 mod patch;
 mod port_forward;
@@ -35,6 +36,7 @@ mod server;
 mod set;
 mod subresources;
 mod table;
+mod taint;
 mod wait;
 mod waiting;
 mod why;
@@ -46,14 +48,11 @@ pub(crate) use parse::parse_arguments;
 use crate::cluster::Cluster;
 use crate::error::{Error, Result};
 use crate::runtime::{Place, ProcessId};
-use crate::store::Object;
 use crate::why::Question;
-use args::{Changes, Config, KubectlCommand, Set};
+use args::{KubectlCommand, Set};
 use std::fmt::Display;
-use tsunagu_i18n::{Text, localized};
+use tsunagu_i18n::Text;
 use tsunagu_shell::{Call, STDERR};
-
-const CONTEXT: &str = "tsunagu";
 
 /// What kubectl and the terminal share from one call to the next.
 #[derive(Clone, Default)]
@@ -121,7 +120,7 @@ impl Kubectl<'_, '_> {
             KubectlCommand::Label(args) => self.label(args),
             KubectlCommand::Annotate(args) => self.annotate(args),
             KubectlCommand::Set(Set::Image(args)) => self.set_image(args),
-            KubectlCommand::Taint(args) => self.change_each(args, Kubectl::taint),
+            KubectlCommand::Taint(args) => self.taint(args),
             KubectlCommand::Delete(args) => self.delete(&args),
             KubectlCommand::Scale { targets, replicas } => self.scale(&targets, replicas),
             KubectlCommand::Rollout(command) => self.rollout(command),
@@ -138,8 +137,8 @@ impl Kubectl<'_, '_> {
                 container,
             } => self.copy(&source, &target, container.as_deref()),
             KubectlCommand::PortForward { pod, ports } => self.port_forward(&pod, &ports),
-            KubectlCommand::Cordon(nodes) => self.cordon(&nodes, true).map(drop),
-            KubectlCommand::Uncordon(nodes) => self.cordon(&nodes, false).map(drop),
+            KubectlCommand::Cordon(nodes) => self.cordon(&nodes),
+            KubectlCommand::Uncordon(nodes) => self.uncordon(&nodes),
             KubectlCommand::Drain(args) => self.drain(&args),
             KubectlCommand::Config(config) => self.config(config),
             KubectlCommand::Explain { field, recursive } => self.explain(&field, recursive),
@@ -147,34 +146,6 @@ impl Kubectl<'_, '_> {
             KubectlCommand::ClusterInfo => self.cluster_info(),
             KubectlCommand::Version { client } => self.version(client),
         }
-    }
-
-    fn config(&mut self, config: Config) -> Result {
-        match config {
-            Config::CurrentContext => self.print(CONTEXT),
-            Config::GetContexts => self.print(format!(
-                "CURRENT   NAME      NAMESPACE\n*         {CONTEXT}   {}",
-                self.namespace()
-            )),
-            Config::SetContext {
-                name: Some(name), ..
-            }
-            | Config::UseContext { name }
-                if name != CONTEXT =>
-            {
-                return Err(Error::NotSimulated(localized!(
-                    "2 つ目のコンテキスト {name} (クラスターは 1 つだけなので、この手順は飛ばす)",
-                    "a second context, {name} (there is one cluster, so skip this step)"
-                )));
-            }
-            Config::UseContext { .. } => self.print(format!("Switched to context \"{CONTEXT}\".")),
-            Config::SetContext { .. } => {
-                self.client.namespace =
-                    Some(self.namespace().to_owned()).filter(|it| !it.is_empty());
-                self.print(format!("Context \"{CONTEXT}\" modified."));
-            }
-        }
-        Ok(())
     }
 
     fn print(&mut self, line: impl Display) {
@@ -218,16 +189,5 @@ impl Kubectl<'_, '_> {
             store: &self.cluster.store,
             now: self.cluster.now(),
         }
-    }
-
-    fn change_each(
-        &mut self,
-        mut args: Changes,
-        action: impl Fn(&mut Self, &Object, &[String], &Changes) -> Result,
-    ) -> Result {
-        let changes = args.targets.take_changes()?;
-        self.for_each(&args.targets, |kubectl, object| {
-            action(kubectl, object, &changes, &args)
-        })
     }
 }

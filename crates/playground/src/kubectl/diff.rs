@@ -1,13 +1,17 @@
-//! `kubectl diff`. Source: kubectl v1.34 `pkg/cmd/diff`.
+//! `kubectl diff`, which compares each object with the result of applying its manifest to a copy of
+//! the cluster.
+//!
+//! Source: kubectl v1.34 `pkg/cmd/diff`.
+//!
+//! Not modeled: `$KUBECTL_EXTERNAL_DIFF`.
 
-use super::Kubectl;
-use super::args::Sources;
-use super::print::to_yaml;
 use crate::error::Result;
 use crate::json::JsonExt;
+use crate::kubectl::Kubectl;
+use crate::kubectl::args::Sources;
+use crate::kubectl::print::to_yaml;
 use crate::objects::meta;
-use crate::store::patch;
-use crate::store::{Key, Kind};
+use crate::store::{Key, Kind, patch};
 use serde_json::Value;
 use tsunagu_printer::yaml::remove_nulls;
 use tsunagu_shell::{STDOUT, unified_diff};
@@ -15,64 +19,89 @@ use tsunagu_shell::{STDOUT, unified_diff};
 /// The exit code after an error, since 1 means that something differs.
 pub(super) const ERROR: u8 = 2;
 
+/// The two versions of an object that are compared.
+struct DiffSides {
+    /// Null if the object does not exist.
+    live: Value,
+    merged: Value,
+}
+
 impl Kubectl<'_, '_> {
     pub(super) fn diff(&mut self, sources: &Sources) -> Result {
+        // This stays if any step fails.
         self.call.status = ERROR;
         let mut sections = Vec::new();
         for (key, manifest) in self.read_required_manifests(sources)? {
-            let [live, merged] = self.before_and_after(&key, manifest)?;
-            let (hunks, steps) = unified_diff(&live, &merged)?;
-            self.cluster.runtime.steps += steps;
-            let version = key.kind.info().api_version.replace('/', ".");
-            let file = [&*version, key.kind.name(), &key.namespace, &key.name].join(".");
-            let [old, new] = ["LIVE", "MERGED"].map(|it| format!("/tmp/{it}/{file}"));
+            let mut sides = self.try_apply(&key, manifest)?;
+            if key.kind == Kind::SECRET {
+                sides = DiffSides {
+                    live: mask(&sides.live, &sides.merged, "*** (before)"),
+                    merged: mask(&sides.merged, &sides.live, "*** (after)"),
+                };
+            }
+            let hunks = self.hunks(&sides)?;
             if !hunks.is_empty() {
-                sections.push(format!(
-                    "diff -u -N {old} {new}\n--- {old}\n+++ {new}\n{hunks}"
-                ));
+                sections.push(header(&key) + &hunks);
             }
         }
+
+        // `diff` goes through its two directories by file name.
         sections.sort();
-        self.call.status = (!sections.is_empty()).into();
+        self.call.status = u8::from(!sections.is_empty());
         self.call.write(STDOUT, sections.concat());
         Ok(())
     }
 
-    /// Returns the YAML of an object, if it exists, and that after a dry run of `apply`.
-    fn before_and_after(&self, key: &Key, mut manifest: Value) -> Result<[String; 2]> {
+    /// Returns an object before and after a dry run of `apply`. The annotation of `apply` and the
+    /// `resourceVersion` are the same on both sides.
+    fn try_apply(&self, key: &Key, mut manifest: Value) -> Result<DiffSides> {
         let mut cluster = self.cluster.clone();
-        let object = cluster.counterpart(key, &manifest);
-        let mut live = object.as_deref().cloned().unwrap_or_default();
-        if let Some(object) = object {
+        let mut live = Value::Null;
+        if let Some(object) = cluster.counterpart(key, &manifest) {
             manifest = patch::apply(&object, &manifest)?;
+            live = Value::clone(&object);
         }
         manifest.set(meta::LAST_APPLIED, live.at(meta::LAST_APPLIED).clone());
         remove_nulls(&mut manifest);
-        let mut merged = Value::clone(&*if live.is_null() {
+
+        let result = if live.is_null() {
             cluster.create(key, manifest)?
         } else {
-            cluster
-                .update(key, manifest)
-                .and_then(|_| cluster.get(key))?
-        });
-        let version = meta::RESOURCE_VERSION;
-        merged.set(version, live.at(version).clone());
-        if key.kind == Kind::SECRET {
-            (live, merged) = (
-                mask(&live, &merged, "*** (before)"),
-                mask(&merged, &live, "*** (after)"),
-            );
-        }
-        let before = live.is_object().then(|| to_yaml(&live)).transpose()?;
-        Ok([before.unwrap_or_default(), to_yaml(&merged)?])
+            cluster.update(key, manifest)?;
+            cluster.get(key)?
+        };
+        let mut merged = Value::clone(&result);
+        let version = live.at(meta::RESOURCE_VERSION).clone();
+        merged.set(meta::RESOURCE_VERSION, version);
+        Ok(DiffSides { live, merged })
     }
+
+    /// Returns the unified diff of the YAML of both sides, or `""` if they are equal.
+    fn hunks(&mut self, sides: &DiffSides) -> Result<String> {
+        let before = match &sides.live {
+            Value::Null => String::new(),
+            live => to_yaml(live)?,
+        };
+        let (hunks, steps) = unified_diff(&before, &to_yaml(&sides.merged)?)?;
+        self.cluster.runtime.steps += steps;
+        Ok(hunks)
+    }
+}
+
+/// Returns the lines that name the temporary files of an object, before its hunks.
+fn header(key: &Key) -> String {
+    let version = key.kind.info().api_version.replace('/', ".");
+    let file = [&*version, key.kind.name(), &key.namespace, &key.name].join(".");
+    let old = format!("/tmp/LIVE/{file}");
+    let new = format!("/tmp/MERGED/{file}");
+    format!("diff -u -N {old} {new}\n--- {old}\n+++ {new}\n")
 }
 
 /// Hides the values of a Secret. Those that differ from the `other` version become `changed`.
 fn mask(secret: &Value, other: &Value, changed: &str) -> Value {
     let mut masked = secret.clone();
-    for (key, value) in secret.fields("/data") {
-        let is_changed = other["data"].get(key).is_some_and(|it| it != value);
+    for (key, own) in secret.fields("/data") {
+        let is_changed = other["data"].get(key).is_some_and(|theirs| theirs != own);
         masked["data"][key] = if is_changed { changed } else { "***" }.into();
     }
     masked
