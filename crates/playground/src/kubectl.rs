@@ -1,45 +1,37 @@
 //! kubectl, as a program of the shell and a client of [`Cluster`].
+//!
+//! A command starts in [`Kubectl::run`], which [parses](parse) it into the types of [`args`], makes
+//! sure that a [`server`] answers, and hands it to one of the [`verbs`]. For example,
+//! `kubectl delete pod web` continues in `verbs/delete.rs`. The other modules are what verbs share:
+//!
+//! | Step | Modules |
+//! |---|---|
+//! | Reading manifests | [`files`], [`kustomize`], [`downloads`] |
+//! | Finding objects | [`selection`], [`subresources`], [`containers`] |
+//! | Writing them | [`send`] |
+//! | Letting time pass | [`waiting`], [`connection`] |
+//! | Printing | [`mod@print`], [`table`], [`functions`] |
+//!
+//! Source: kubectl v1.34.
+//!
+//! Not modeled: HTTP, authentication, and more than one cluster. A request is a method call.
 
-mod apply;
 pub(crate) mod args;
-mod config;
 mod connection;
 mod containers;
-mod cp;
-mod create;
-mod delete;
-mod describe;
-mod diff;
 mod downloads;
-mod drain;
-mod edit;
-mod events;
-mod exec;
-mod explain;
-mod expose;
 mod files;
 mod functions;
-mod get;
-mod info;
 mod kustomize;
-mod label;
-mod logs;
 mod parse;
-mod patch;
-mod port_forward;
 mod print;
-mod rollout;
-mod run;
 mod selection;
 mod send;
 mod server;
-mod set;
 mod subresources;
 mod table;
-mod taint;
-mod wait;
+mod verbs;
 mod waiting;
-mod why;
 
 pub(crate) use connection::Connection;
 pub(crate) use functions::Formatter;
@@ -49,7 +41,7 @@ use crate::cluster::Cluster;
 use crate::error::{Error, Result};
 use crate::runtime::{Place, ProcessId};
 use crate::why::Question;
-use args::{KubectlCommand, Set};
+use args::KubectlLine;
 use std::fmt::Display;
 use tsunagu_i18n::Text;
 use tsunagu_shell::{Call, STDERR};
@@ -62,6 +54,7 @@ pub(crate) struct Client {
     /// The remote process to which the terminal is connected, then the one to which that is, and so
     /// on.
     pub(crate) connections: Vec<ProcessId>,
+    /// What `kubectl why` has left for the diagnosis to answer.
     pub(crate) question: Option<Question>,
 }
 
@@ -69,6 +62,7 @@ pub(crate) struct Client {
 pub(crate) struct Kubectl<'a, 'c> {
     pub(crate) cluster: &'a mut Cluster,
     pub(crate) client: &'a mut Client,
+    /// Its arguments, its streams and its exit code.
     pub(crate) call: &'a mut Call<'c>,
     /// The workstation, or the node on which the reader has logged in.
     pub(crate) place: Place,
@@ -79,91 +73,28 @@ pub(crate) struct Kubectl<'a, 'c> {
 }
 
 impl Kubectl<'_, '_> {
+    /// Runs the command. After an [`Error::Wait`], the shell calls this again with the same
+    /// arguments, and a verb goes on from what it has [remembered](Call::remember).
     pub(crate) fn run(&mut self) -> Result {
         if let Some(connection) = self.call.recall() {
             return self.communicate(connection);
         }
-        let Some(args::KubectlLine {
-            namespace, verb, ..
-        }) = parse_arguments(self.call)?
-        else {
+        let Some(line) = parse_arguments::<KubectlLine>(self.call)? else {
             return Ok(());
         };
-        self.namespace = namespace;
-        self.reach_server(&verb).inspect_err(|_| {
-            self.call.status = if matches!(verb, KubectlCommand::Diff(_)) {
-                diff::ERROR
-            } else {
-                1
-            };
-        })?;
-        match verb {
-            KubectlCommand::Get(args) => self.get(args),
-            KubectlCommand::Describe(targets) => self.describe(&targets),
-            KubectlCommand::Events {
-                object,
-                types,
-                all_namespaces,
-            } => self.events(object.as_deref(), &types, all_namespaces),
-            KubectlCommand::Why(targets) => self.why(targets),
-            KubectlCommand::Apply(manifests) => self.apply(&manifests),
-            KubectlCommand::Diff(sources) => self.diff(&sources),
-            KubectlCommand::Create {
-                manifests,
-                generator,
-            } => self.create(&manifests, generator.as_ref()),
-            KubectlCommand::Replace { manifests, force } => self.replace(&manifests, force),
-            KubectlCommand::Run(args) => self.run_pod(&args),
-            KubectlCommand::Expose(args) => self.expose(&args),
-            KubectlCommand::Edit(targets) => self.edit(&targets),
-            KubectlCommand::Patch(args) => self.patch(&args),
-            KubectlCommand::Label(args) => self.label(args),
-            KubectlCommand::Annotate(args) => self.annotate(args),
-            KubectlCommand::Set(Set::Image(args)) => self.set_image(args),
-            KubectlCommand::Taint(args) => self.taint(args),
-            KubectlCommand::Delete(args) => self.delete(&args),
-            KubectlCommand::Scale { targets, replicas } => self.scale(&targets, replicas),
-            KubectlCommand::Rollout(command) => self.rollout(command),
-            KubectlCommand::Wait {
-                targets,
-                condition,
-                timeout,
-            } => self.wait(targets, &condition, timeout),
-            KubectlCommand::Exec(args) => self.exec(&args),
-            KubectlCommand::Logs(args) => self.logs(&args),
-            KubectlCommand::Cp {
-                source,
-                target,
-                container,
-            } => self.copy(&source, &target, container.as_deref()),
-            KubectlCommand::PortForward { pod, ports } => self.port_forward(&pod, &ports),
-            KubectlCommand::Cordon(nodes) => self.cordon(&nodes),
-            KubectlCommand::Uncordon(nodes) => self.uncordon(&nodes),
-            KubectlCommand::Drain(args) => self.drain(&args),
-            KubectlCommand::Config(config) => self.config(config),
-            KubectlCommand::Explain { field, recursive } => self.explain(&field, recursive),
-            KubectlCommand::ApiResources => self.api_resources(),
-            KubectlCommand::ClusterInfo => self.cluster_info(),
-            KubectlCommand::Version { client } => self.version(client),
+        self.namespace = line.namespace;
+
+        if let Err(error) = self.reach_server(&line.verb) {
+            self.call.status = line.verb.failure_status();
+            return Err(error);
         }
+        self.dispatch(line.verb)
     }
 
-    fn print(&mut self, line: impl Display) {
-        self.call.print(line);
-    }
-
-    fn warn(&mut self, line: impl Display) {
-        self.call.write(STDERR, format!("{line}\n"));
-    }
-
-    /// Tells the reader how the simulation differs from a real cluster.
-    fn note(&mut self, text: &Text) {
-        self.warn(format!("[{}]", text.get(self.cluster.runtime.lang)));
-    }
-
-    /// Reports a failure, so that the command can go on with the next object.
+    /// Prints a failure, sets the exit code and returns `None`, so that the command can go on with
+    /// the next object. A wait, or something that is not simulated, stays an error.
     pub(crate) fn tolerate<T>(&mut self, result: Result<T>) -> Result<Option<T>> {
-        match result.map_err(|it| it.localize(self.cluster.runtime.lang)) {
+        match result.map_err(|error| error.localize(self.cluster.runtime.lang)) {
             Err(Error::Failed(message)) => {
                 self.warn(message);
                 self.call.status = self.call.status.max(1);
@@ -173,10 +104,12 @@ impl Kubectl<'_, '_> {
         }
     }
 
+    /// Returns whether this call has [tolerated](Self::tolerate) a failure.
     fn has_failed(&self) -> bool {
         self.call.status != 0
     }
 
+    /// Returns the namespace of `-n`, or else of the context, or else `default`.
     fn namespace(&self) -> &str {
         self.namespace
             .as_deref()
@@ -189,5 +122,20 @@ impl Kubectl<'_, '_> {
             store: &self.cluster.store,
             now: self.cluster.now(),
         }
+    }
+
+    /// Writes a line to the standard output.
+    fn print(&mut self, line: impl Display) {
+        self.call.print(line);
+    }
+
+    /// Writes a line to the standard error.
+    fn warn(&mut self, line: impl Display) {
+        self.call.write(STDERR, format!("{line}\n"));
+    }
+
+    /// Tells the reader, in brackets, how the simulation differs from a real cluster.
+    fn note(&mut self, text: &Text) {
+        self.warn(format!("[{}]", text.get(self.cluster.runtime.lang)));
     }
 }
