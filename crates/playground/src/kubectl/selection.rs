@@ -156,7 +156,7 @@ impl Targets {
         for (kind, name) in parse_operands(&self.operands)? {
             parsed.push((Kind::parse(kind)?, name));
         }
-        // `parse_operands` expands `all` only to the kinds that the model has.
+        // `parse_operands`, which `what-if` shares, leaves these kinds out of `all`.
         if let Some(types) = self.operands.first()
             && types.split(',').any(|name| name == "all")
         {

@@ -1,8 +1,8 @@
 //! kubectl's verbs, and the table that leads from a parsed command line to each of them.
 //!
-//! A module here is named after its verb, as the packages in kubectl's `pkg/cmd` are. The exceptions
-//! are `annotate` in [`label`], `replace` in [`apply`], `scale` in [`rollout`], `cordon` and
-//! `uncordon` in [`drain`], and the three verbs of [`info`].
+//! Each module is named after its verb, like the packages in kubectl's `pkg/cmd`. A few verbs share
+//! one: `annotate` is in [`label`], `replace` in [`apply`], `scale` in [`rollout`], `cordon` and
+//! `uncordon` in [`drain`], and `api-resources`, `cluster-info` and `version` in [`info`].
 
 mod apply;
 mod config;

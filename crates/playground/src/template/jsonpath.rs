@@ -164,7 +164,7 @@ fn split_name(text: &str) -> (&str, &str) {
     text.split_at(end.unwrap_or(text.len()))
 }
 
-/// Returns a field of each parent that has it. `*` stands for all children, and `""` for the parent.
+/// Returns a field of each parent that has it. `*` stands for all children, and `""` for itself.
 fn children_named<'v>(parents: Vec<&'v Value>, name: &str) -> Vec<&'v Value> {
     match name {
         "" => parents,

@@ -1,7 +1,9 @@
 //! `kubectl exec`.
 //!
-//! Source: kubectl v1.34 `pkg/cmd/exec`. A command without `--`, which that rejects, only gets a
-//! note, since older tutorials leave it out.
+//! Source: kubectl v1.34 `pkg/cmd/exec`.
+//!
+//! Not modeled: the error for a command without `--`. Older tutorials leave that out, so it only
+//! gets a note.
 
 use crate::error::Result;
 use crate::kubectl::args::Exec;

@@ -1,8 +1,6 @@
 //! `kubectl wait`.
 //!
 //! Source: kubectl v1.34 `pkg/cmd/wait`.
-//!
-//! Not modeled: one deadline for all objects. Each gets the whole timeout.
 
 use crate::error::{Error, Result};
 use crate::json::{JsonExt, plain};
@@ -15,7 +13,8 @@ use crate::template::jsonpath;
 use tsunagu_model::time::Millis;
 
 impl Kubectl<'_, '_> {
-    /// Waits for one object after the other. `condition` is the argument of `--for`.
+    /// Waits for one object after the other, each with the whole timeout. `condition` is the
+    /// argument of `--for`.
     pub(super) fn wait(
         &mut self,
         mut targets: Targets,
