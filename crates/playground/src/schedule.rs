@@ -1,6 +1,9 @@
 //! The schedule of a CronJob, in UTC.
 //!
-//! Kubernetes uses `robfig/cron` v3, so this accepts only what croner reads in the same way.
+//! Source: `robfig/cron` v3, which Kubernetes v1.34 uses. The times come from croner, so this
+//! accepts only what the two read in the same way.
+//!
+//! Not modeled: `@every`, and a schedule that never occurs.
 
 use croner::Cron;
 use croner::parser::CronParser;
@@ -13,53 +16,67 @@ use tsunagu_printer::yaml::{parse_timestamp, timestamp};
 /// The lowest and the highest number in each field.
 const BOUNDS: [(u32, u32); 5] = [(0, 59), (0, 23), (1, 31), (1, 12), (0, 6)];
 
-/// An item of the list in a field.
+/// An item of the list in a field. Its two groups are the start and the end.
 static RANGE: LazyLock<Regex> = LazyLock::new(|| {
     let pattern = r"(?i)^(?:\*/\d\d?|(\d+|[a-z]{3})(?:-(\d+|[a-z]{3}))?(?:/\d\d?)?)$";
     Regex::new(pattern).expect("the pattern is valid")
 });
 
+/// A cron expression that has at least one time.
 pub(crate) struct Schedule(Cron);
 
+/// Why a text is not a [`Schedule`].
+pub(crate) enum ScheduleError {
+    /// The API server rejects it for this reason.
+    Invalid(String),
+    /// It never occurs, or Kubernetes might read it differently.
+    NotSimulated,
+}
+
 impl Schedule {
-    /// Returns `None` if the schedule is not simulated. An error is the API server's.
-    pub(crate) fn parse(text: &str) -> Result<Option<Schedule>, String> {
-        let mut fields = Vec::from_iter(text.split_whitespace());
+    /// Parses five fields, or a descriptor such as `@daily`.
+    pub(crate) fn parse(text: &str) -> Result<Schedule, ScheduleError> {
         if text.contains("TZ") {
-            return Err("cannot use TZ or CRON_TZ in schedule, use timeZone field instead".into());
-        } else if text.starts_with('@') && text.contains(char::is_uppercase) {
-            return Err(format!("unrecognized descriptor: {text}"));
-        } else if !text.starts_with('@') && !check_fields(&mut fields)? {
-            return Ok(None);
+            let reason = "cannot use TZ or CRON_TZ in schedule, use timeZone field instead";
+            return Err(ScheduleError::Invalid(reason.into()));
         }
+        let mut fields: Vec<&str> = text.split_whitespace().collect();
+        if !text.starts_with('@') {
+            normalize_fields(&mut fields)?;
+        } else if text.contains(char::is_uppercase) {
+            let reason = format!("unrecognized descriptor: {text}");
+            return Err(ScheduleError::Invalid(reason));
+        }
+
         let parser = CronParser::builder().sloppy_ranges(true).build();
-        let schedule = parser.parse(&fields.join(" ")).ok().map(Schedule);
-        // Looking for February 30 takes too long to do it in every sync.
-        Ok(schedule.filter(|it| it.next(Millis::ZERO).is_some()))
+        match parser.parse(&fields.join(" ")).map(Schedule) {
+            // Looking for February 30 takes too long to do it in every sync.
+            Ok(schedule) if schedule.next(Millis::ZERO).is_some() => Ok(schedule),
+            _ => Err(ScheduleError::NotSimulated),
+        }
     }
 
     /// Returns the first time after `now`.
     pub(crate) fn next(&self, now: Millis) -> Option<Millis> {
-        from_civil(self.0.find_next_occurrence(&to_civil(now)?, false).ok()?)
+        let next = self.0.find_next_occurrence(&to_civil(now)?, false);
+        from_civil(next.ok()?)
     }
 
     /// Returns the last time up to `now`. One before the start of the simulation is zero.
     pub(crate) fn latest(&self, now: Millis) -> Option<Millis> {
-        from_civil(
-            self.0
-                .find_previous_occurrence(&to_civil(now)?, true)
-                .ok()?,
-        )
+        let latest = self.0.find_previous_occurrence(&to_civil(now)?, true);
+        from_civil(latest.ok()?)
     }
 }
 
-/// Replaces the synonyms of `*`, and returns whether the rest has the syntax of Kubernetes.
-fn check_fields(fields: &mut [&str]) -> Result<bool, String> {
+/// Replaces the synonyms of `*`, and checks that the rest has the syntax of Kubernetes.
+fn normalize_fields(fields: &mut [&str]) -> Result<(), ScheduleError> {
     if fields.len() != BOUNDS.len() {
-        let (count, fields) = (fields.len(), fields.join(" "));
-        return Err(format!(
-            "expected exactly 5 fields, found {count}: [{fields}]"
-        ));
+        return Err(ScheduleError::Invalid(format!(
+            "expected exactly 5 fields, found {}: [{}]",
+            fields.len(),
+            fields.join(" ")
+        )));
     }
     for (field, (min, max)) in fields.iter_mut().zip(BOUNDS) {
         if ["*", "*/1", "?"].contains(field) {
@@ -67,26 +84,36 @@ fn check_fields(fields: &mut [&str]) -> Result<bool, String> {
             continue;
         }
         for range in field.split(',') {
-            // croner takes a Sunday at the end for 7.
-            let ends = RANGE
-                .captures(range)
-                .filter(|_| !range.to_lowercase().contains("-sun"));
-            let Some(ends) = ends else {
-                return Ok(false);
-            };
-            let [start, end] = [1, 2].map(|it| ends.get(it)?.as_str().parse::<u32>().ok());
-            if let Some(start) = start.filter(|it| *it < min) {
-                return Err(format!(
-                    "beginning of range ({start}) below minimum ({min}): {range}"
-                ));
-            } else if let Some(end) = end.or(start).filter(|it| *it > max) {
-                return Err(format!(
-                    "end of range ({end}) above maximum ({max}): {range}"
-                ));
-            }
+            check_range(range, min, max)?;
         }
     }
-    Ok(true)
+    Ok(())
+}
+
+/// Checks an item such as `5`, `1-5/2` or `mon-fri`. Names are left to croner.
+fn check_range(range: &str, min: u32, max: u32) -> Result<(), ScheduleError> {
+    // croner takes a Sunday at the end for 7.
+    if range.to_lowercase().contains("-sun") {
+        return Err(ScheduleError::NotSimulated);
+    }
+    let ends = RANGE.captures(range).ok_or(ScheduleError::NotSimulated)?;
+    let number_in = |group| ends.get(group)?.as_str().parse::<u32>().ok();
+    let start = number_in(1);
+    let end = number_in(2).or(start);
+
+    if let Some(start) = start
+        && start < min
+    {
+        let reason = format!("beginning of range ({start}) below minimum ({min}): {range}");
+        return Err(ScheduleError::Invalid(reason));
+    }
+    if let Some(end) = end
+        && end > max
+    {
+        let reason = format!("end of range ({end}) above maximum ({max}): {range}");
+        return Err(ScheduleError::Invalid(reason));
+    }
+    Ok(())
 }
 
 fn to_civil(time: Millis) -> Option<DateTime> {

@@ -1,49 +1,45 @@
-//! What a controller can do to the cluster.
+//! What a controller can do to the cluster. It stands for the clients and the event recorder that a
+//! real one is given.
+//!
+//! Source: Kubernetes v1.34 `pkg/controller/controller_utils.go`, for the events about pods.
+//!
+//! Not modeled: conflicts, and the validation of any write but [`Api::create`].
 
-use crate::error::{Error, Result};
-use crate::json::{JsonExt, non_empty};
+use super::memory::Memory;
+use crate::error::{self, Error};
+use crate::json::JsonExt;
 use crate::notes::Notes;
-use crate::objects::selector::selects;
-use crate::objects::{ResourceExt, WorkloadExt, meta};
-use crate::seeds::{hash, seed, suffix};
+use crate::objects::{PodExt, WorkloadExt, meta};
 use crate::store::{DeleteOptions, Key, Kind, Notice, Object, Store};
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
+use std::fmt::{self, Display};
 use std::ops::Deref;
-use std::rc::Rc;
 use tsunagu_i18n::localized;
 use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml::remove_nulls;
 
-/// What the controllers keep outside the store.
-#[derive(Clone, Default)]
-pub(crate) struct Memory {
-    /// When one of them next acts by itself.
-    pub(crate) timer: Option<Millis>,
-    /// When a CronJob is next due. This is apart from the timer, because it never ends.
-    pub(crate) next_cron_job: Option<Millis>,
-    /// When each Job may replace a failed pod, by its UID.
-    pub(super) job_backoffs: BTreeMap<String, Millis>,
-    /// A digest of each pod template that a workload has had. Its hash follows from its position,
-    /// so that a new default does not rename any pod.
-    templates: Rc<BTreeMap<Key, Vec<u64>>>,
-}
-
-impl Memory {
-    /// Asks for the controllers to run at `time`. Returns whether it has come.
-    pub(crate) fn is_due(&mut self, time: Millis, now: Millis) -> bool {
-        if time > now {
-            self.timer = self.timer.into_iter().chain([time]).min();
-        }
-        time <= now
-    }
-}
+/// The name for a new dependent that gets a generated one, such as `web-x7k2p`.
+pub(super) const GENERATED_NAME: &str = "";
 
 /// Decides whether a valid object can be simulated.
-type Admission<'a> = &'a dyn Fn(&Object, &Store) -> Result;
+type Admission<'a> = &'a dyn Fn(&Object, &Store) -> error::Result;
 
-/// A new object, or the reason why it was rejected.
-type Creation = std::result::Result<Object, String>;
+/// Why an object was not created. It is displayed as a controller quotes it in an event.
+pub(super) enum Rejection {
+    /// The API server has rejected it with this message.
+    Server(String),
+    /// It has something that is not simulated, which this names in English.
+    NotSimulated(String),
+}
+
+impl Display for Rejection {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Rejection::Server(message) => f.write_str(message),
+            Rejection::NotSimulated(subject) => write!(f, "Not simulated: {subject}"),
+        }
+    }
+}
 
 /// A controller's client. It dereferences to the store, for reading only.
 pub(crate) struct Api<'a> {
@@ -76,86 +72,86 @@ impl<'a> Api<'a> {
         }
     }
 
-    /// Syncs each object of a kind that is not being deleted.
+    /// Syncs each object of a kind that is not being deleted, as it was before the first sync.
     pub(super) fn for_each(&mut self, kind: Kind, sync: fn(&mut Api<'_>, &Object)) {
         for object in self.active(kind) {
             sync(self, &object);
         }
     }
+}
 
-    /// Creates an object for `cause`. It is checked like a user's, and the error is the API server's
-    /// message.
-    pub(super) fn create(&mut self, cause: &Key, key: &Key, manifest: Value) -> Creation {
-        let checked = self.check_create(key, manifest);
-        match checked.and_then(|it| (self.admit)(&it, self.store).map(|()| it)) {
+/// Creating.
+impl Api<'_> {
+    /// Creates an object, which is checked like a user's. If it is not simulated, a note tells the
+    /// reader that `cause` cannot create it.
+    pub(super) fn create(
+        &mut self,
+        cause: &Key,
+        key: &Key,
+        manifest: Value,
+    ) -> Result<Object, Rejection> {
+        match self.check_and_admit(key, manifest) {
             Ok(object) => Ok(self.store.create(&object.key, Value::clone(&object))),
             Err(Error::NotSimulated(subject)) => {
-                let (kind, ja, en) = (key.kind.name(), &subject.ja, &subject.en);
+                let kind = key.kind.name();
+                let (ja, en) = (&subject.ja, &subject.en);
                 self.notes.say(localized!(
                     "{cause} は {kind} を作れない。シミュレート対象外: {ja}。",
                     "{cause} cannot create a {kind}. Not simulated: {en}."
                 ));
-                Err(format!("Not simulated: {en}"))
+                Err(Rejection::NotSimulated(subject.en))
             }
             Err(Error::Failed(message) | Error::Typo(message, _)) => {
-                Err(without_prefix(&message).into())
+                Err(Rejection::Server(without_prefix(&message).into()))
             }
             Err(Error::Wait(_)) => unreachable!("only programs wait"),
         }
     }
 
-    /// Creates an object that `owner` controls. An empty name is generated from the owner's.
+    /// Creates an object that `owner` controls. Its name may be [`GENERATED_NAME`].
     pub(super) fn create_dependent(
         &mut self,
         owner: &Object,
         kind: Kind,
         name: &str,
         mut manifest: Value,
-    ) -> Creation {
-        let prefix = name.is_empty().then(|| format!("{}-", owner.key.name));
+    ) -> Result<Object, Rejection> {
+        let prefix = (name == GENERATED_NAME).then(|| format!("{}-", owner.key.name));
         manifest.set(meta::GENERATE_NAME, prefix);
         manifest.set(meta::OWNER_REFERENCES, owner.as_owner());
         self.create(&owner.key, &owner.key.sibling(kind, name), manifest)
     }
 
-    /// Likewise, and reports a rejection in an event of the owner.
+    /// Creates a [dependent](Self::create_dependent), and reports a rejection in an event of its
+    /// owner.
     pub(super) fn create_or_warn(
         &mut self,
         owner: &Object,
         kind: Kind,
         name: &str,
         manifest: Value,
-    ) -> Creation {
-        self.create_dependent(owner, kind, name, manifest)
-            .inspect_err(|it| {
-                self.warn(&owner.key, "FailedCreate", format!("Error creating: {it}"))
-            })
+    ) -> Result<Object, Rejection> {
+        let created = self.create_dependent(owner, kind, name, manifest);
+        if let Err(rejection) = &created {
+            let message = format!("Error creating: {rejection}");
+            self.warn(&owner.key, "FailedCreate", message);
+        }
+        created
     }
 
-    /// Creates a pod with a generated name, and reports the outcome.
-    pub(super) fn create_pod(&mut self, owner: &Object, template: Value) -> Creation {
-        let pod = self.create_or_warn(owner, Kind::POD, "", template)?;
-        self.record(
-            &owner.key,
-            "SuccessfulCreate",
-            format!("Created pod: {}", pod.key.name),
-        );
+    /// Creates a pod with a generated name, and reports either outcome in an event of its owner.
+    pub(super) fn create_pod(
+        &mut self,
+        owner: &Object,
+        template: Value,
+    ) -> Result<Object, Rejection> {
+        let pod = self.create_or_warn(owner, Kind::POD, GENERATED_NAME, template)?;
+        let message = format!("Created pod: {}", pod.key.name);
+        self.record(&owner.key, "SuccessfulCreate", message);
         Ok(pod)
     }
 
-    /// Deletes a pod, and reports that, unless it is already being deleted.
-    pub(super) fn delete_pod(&mut self, owner: &Object, pod: &Object) {
-        if !pod.is_terminating() {
-            self.delete(&pod.key);
-            self.record(
-                &owner.key,
-                "SuccessfulDelete",
-                format!("Deleted pod: {}", pod.key.name),
-            );
-        }
-    }
-
-    /// Sets fields of an object without any checks. It need not exist.
+    /// Sets fields of an object, after creating it without any checks if it is missing.
     pub(super) fn publish<'p>(
         &mut self,
         key: &Key,
@@ -164,20 +160,27 @@ impl<'a> Api<'a> {
         if self.get(key).is_none() {
             self.store.create(key, json!({}));
         }
-        self.store.set(
-            key,
-            fields
-                .into_iter()
-                .map(|(field, value)| (field, without_nulls(value))),
-        );
+        let fields = fields
+            .into_iter()
+            .map(|(pointer, value)| (pointer, without_nulls(value)));
+        self.store.set(key, fields);
     }
 
-    /// Replaces one field of the metadata.
-    pub(super) fn set(&mut self, key: &Key, field: &str, value: impl Into<Value>) {
-        self.store.set(key, [(field, value.into())]);
+    fn check_and_admit(&self, key: &Key, manifest: Value) -> error::Result<Object> {
+        let object = self.check_create(key, manifest)?;
+        (self.admit)(&object, self.store)?;
+        Ok(object)
+    }
+}
+
+/// Changing and deleting. A write that would change nothing is left out.
+impl Api<'_> {
+    /// Replaces one field of the metadata. Null removes it.
+    pub(super) fn set(&mut self, key: &Key, pointer: &str, value: impl Into<Value>) {
+        self.store.set(key, [(pointer, value.into())]);
     }
 
-    /// Applies a JSON merge patch, and returns the new version.
+    /// Applies a JSON merge patch to the latest version of an object, and returns the new one.
     pub(super) fn patch(&mut self, object: &Object, patch: &Value) -> Object {
         let mut manifest = Value::clone(self.get(&object.key).unwrap_or(object));
         json_patch::merge(&mut manifest, patch);
@@ -188,28 +191,6 @@ impl<'a> Api<'a> {
     /// Replaces the status, in which null stands for an omitted field.
     pub(super) fn set_status(&mut self, key: &Key, status: Value) {
         self.store.set(key, [(meta::STATUS, without_nulls(status))]);
-    }
-
-    /// Replaces or removes the controller of an object. Its other owners stay.
-    pub(super) fn set_controller(&mut self, object: &Object, controller: Option<&Object>) {
-        let is_replaced = |it: &Value| {
-            it["controller"] == true || Some(it.text("/uid")) == controller.map(Object::uid)
-        };
-        self.replace_owners(object, is_replaced, controller);
-    }
-
-    /// Removes some of the `ownerReferences` of an object, and adds its new controller, if any.
-    pub(super) fn replace_owners(
-        &mut self,
-        object: &Object,
-        is_replaced: impl Fn(&Value) -> bool,
-        controller: Option<&Object>,
-    ) {
-        let mut owners = object.owner_references().to_vec();
-        owners.retain(|it| !is_replaced(it));
-        owners.extend(controller.map(|it| it.as_owner()[0].take()));
-        self.store
-            .set(&object.key, [(meta::OWNER_REFERENCES, non_empty(owners))]);
     }
 
     pub(super) fn remove_finalizer(&mut self, key: &Key, name: &str) {
@@ -224,97 +205,67 @@ impl<'a> Api<'a> {
         self.store.delete(key, options);
     }
 
-    /// Records an event in the name of the object's controller.
+    /// Deletes an object unless it is already being deleted, and reports that in an event of its
+    /// owner with this message.
+    pub(super) fn delete_dependent(
+        &mut self,
+        owner: &Object,
+        dependent: &Object,
+        message: fmt::Arguments<'_>,
+    ) {
+        if !dependent.is_terminating() {
+            self.delete(&dependent.key);
+            self.record(&owner.key, "SuccessfulDelete", message.to_string());
+        }
+    }
+
+    /// Deletes a pod as a [dependent](Self::delete_dependent), with the usual message.
+    pub(super) fn delete_pod(&mut self, owner: &Object, pod: &Object) {
+        self.delete_dependent(owner, pod, format_args!("Deleted pod: {}", pod.key.name));
+    }
+}
+
+/// Events.
+impl Api<'_> {
+    /// Records a normal event in the name of the controller for the object's kind.
     pub(super) fn record(&mut self, about: &Key, reason: &str, message: impl Into<String>) {
+        let source = event_source(about.kind);
         self.store
-            .record(about, Notice::normal(&source(about), reason, message));
+            .record(about, Notice::normal(&source, reason, message));
     }
 
-    /// Likewise for a warning, which a retry does not repeat.
+    /// Records a warning [once](Self::record_once), so that a retry does not repeat it.
     pub(super) fn warn(&mut self, about: &Key, reason: &str, message: impl Into<String>) {
-        self.record_once(about, Notice::warning(&source(about), reason, message));
+        let source = event_source(about.kind);
+        self.record_once(about, Notice::warning(&source, reason, message));
     }
 
-    /// Records an event about a lasting state, unless its namespace would delete it again.
+    /// Records an event about a lasting state, unless the store still has it or its namespace would
+    /// delete it again.
     pub(super) fn record_once(&mut self, about: &Key, notice: Notice<'_>) {
         let namespace = self.get(&Kind::NAMESPACE.key("", &about.namespace));
         if !namespace.is_some_and(Object::is_terminating) {
             self.store.record_once(about, notice);
         }
     }
+}
 
-    /// Returns whether a number of seconds has passed since `start`. If not, the controllers run
-    /// again when it has.
-    pub(super) fn has_passed(&mut self, start: Millis, seconds: u64) -> bool {
-        let time = start + Millis::secs(seconds.min(u32::MAX.into()));
+/// Questions about time. If time alone will change the answer, the controllers run again then.
+impl Api<'_> {
+    pub(super) fn is_due(&mut self, time: Millis) -> bool {
         self.memory.is_due(time, self.store.now)
+    }
+
+    /// Returns whether a number of seconds has passed since `start`.
+    pub(super) fn has_passed(&mut self, start: Millis, seconds: u64) -> bool {
+        // A manifest can have a number that would overflow as milliseconds.
+        self.is_due(start + Millis::secs(seconds.min(u32::MAX.into())))
     }
 
     /// Returns whether a pod has been ready for the `minReadySeconds` of its controller.
     pub(super) fn is_available(&mut self, pod: &Object, owner: &Object) -> bool {
         let delay = owner.min_ready_seconds();
-        let since = || pod.condition("Ready").time("/lastTransitionTime");
-        pod.is_ready() && (delay == 0 || self.has_passed(since(), delay))
-    }
-
-    /// Returns the hash that names the pod template of a workload. As after a real collision, it is
-    /// a new one if a ReplicaSet that no longer fits its Deployment has the usual name.
-    pub(super) fn template_hash(&mut self, workload: &Object) -> String {
-        let (key, template) = (&workload.key, workload.template());
-        let known = Rc::make_mut(&mut self.memory.templates)
-            .entry(key.clone())
-            .or_default();
-        let digest = hash(&template.to_string());
-        let name = |count: usize| suffix(seed(&key.path(), count as u64), 10);
-        let is_free = |count: usize| {
-            let set = key.sibling(Kind::REPLICA_SET, &format!("{}-{}", key.name, name(count)));
-            self.store.get(&set).is_none()
-        };
-        let count = (0..known.len()).find(|it| known[*it] == digest && is_free(*it));
-        name(count.unwrap_or_else(|| {
-            known.push(digest);
-            known.len() - 1
-        }))
-    }
-
-    /// Deletes the oldest of a workload's unused revisions, down to its `revisionHistoryLimit`.
-    pub(super) fn trim_history(&mut self, workload: &Object, mut unused: Vec<Object>) {
-        unused.sort_by_key(|old| old.revision());
-        for old in unused
-            .iter()
-            .rev()
-            .skip(workload.count("/spec/revisionHistoryLimit") as usize)
-        {
-            self.delete(&old.key);
-        }
-    }
-
-    /// Adopts the objects without a controller that `owner` selects, releases those of its own that
-    /// it no longer selects, and returns all that it then controls.
-    ///
-    /// Source: Kubernetes v1.34 `pkg/controller/controller_ref_manager.go`.
-    pub(super) fn adopt_and_release(
-        &mut self,
-        owner: &Object,
-        kind: Kind,
-        is_member: impl Fn(&Object) -> bool,
-    ) -> Vec<Object> {
-        let (uid, selector) = (owner.uid(), owner.selector());
-        let is_candidate = |it: &&Object| {
-            it.key.namespace == owner.key.namespace
-                && it
-                    .controller()
-                    .map_or(!it.is_terminating(), |it| it["uid"] == uid)
-        };
-        let mut candidates = Vec::from_iter(self.list(kind).filter(is_candidate).cloned());
-        candidates.retain(|it| {
-            let is_own = selects(selector, it) && is_member(it);
-            if is_own != it.controller().is_some() {
-                self.set_controller(it, is_own.then_some(owner));
-            }
-            is_own
-        });
-        candidates
+        pod.is_ready() && (delay == 0 || self.has_passed(pod.readiness_changed_at(), delay))
     }
 }
 
@@ -323,17 +274,23 @@ fn without_nulls(mut value: Value) -> Value {
     value
 }
 
-fn source(about: &Key) -> String {
-    match about.kind {
+/// Returns the component that reports on objects of a kind.
+fn event_source(kind: Kind) -> String {
+    match kind {
         Kind::BUDGET => "controllermanager".into(),
+        // No other controller here reports on pods.
         Kind::POD => "ephemeral_volume".into(),
-        kind => format!("{}-controller", kind.name().to_lowercase()),
+        _ => format!("{}-controller", kind.name().to_lowercase()),
     }
 }
 
-/// Removes what kubectl puts before a message of the API server.
+/// Removes what kubectl puts before a message of the API server: `Error from server (REASON): `, or
+/// the article in `The Pod "a" is invalid`.
 fn without_prefix(message: &str) -> &str {
-    let server = message.strip_prefix("Error from server");
-    let reason = server.and_then(|it| it.split_once(": "));
-    reason.map_or(message.trim_start_matches("The "), |it| it.1)
+    if let Some(rest) = message.strip_prefix("Error from server")
+        && let Some((_, text)) = rest.split_once(": ")
+    {
+        return text;
+    }
+    message.trim_start_matches("The ")
 }

@@ -1,97 +1,150 @@
-//! The Endpoints and the EndpointSlice of each Service. They are only shown, and all pods of a
-//! Service are taken to have the ports of the first.
+//! The controllers that keep the Endpoints and the EndpointSlice of each Service. These are only
+//! shown: a request finds its pod without them.
 //!
-//! Source: Kubernetes v1.34 `pkg/controller/endpoint`, and `pkg/controlplane/reconcilers` for those
-//! of the API server, which change here without waiting for a lease to expire.
+//! Source: Kubernetes v1.34 `pkg/controller/endpoint`, `pkg/controller/endpointslice`, and
+//! `pkg/controlplane/reconcilers` for those of the API server.
+//!
+//! Not modeled:
+//! - Pods of one Service with different ports. All are taken to have those of the first.
+//! - Terminating endpoints, and more than one slice for a Service.
+//! - The lease that has to expire before an API server is removed.
+//!
+//! Watches: Service, Pod, Endpoints, EndpointSlice, and which members of etcd take writes
 
 use super::api::Api;
 use crate::json::non_empty;
 use crate::objects::{PodExt, ServiceExt};
 use crate::runtime::{FailureDomains, node_address, selected_pods, target_port};
 use crate::seeds::{hash, suffix};
-use crate::store::{Kind, Object};
+use crate::store::{Key, Kind, Object, Store};
 use serde_json::{Value, json};
 
 /// The address of the load balancer in front of the API servers.
 pub(crate) const API_ADDRESS: &str = "192.0.2.10";
 
+const SERVICE_NAME: &str = "/metadata/labels/kubernetes.io~1service-name";
+
+/// Where a Service leads.
+struct Backends {
+    /// The name of the EndpointSlice that lists them.
+    slice_name: String,
+    addresses: Vec<BackendAddress>,
+    ports: Vec<Value>,
+}
+
+struct BackendAddress {
+    ip: String,
+    is_ready: bool,
+}
+
 pub(super) fn sync(api: &mut Api<'_>, domains: &FailureDomains) {
     let mut published = Vec::new();
     for service in api.active(Kind::SERVICE) {
-        let name = &*service.key.name;
-        let (slice, addresses, ports) = if service.key == Kind::SERVICE.key("default", "kubernetes")
-        {
-            (
-                name.into(),
-                api_servers(domains),
-                vec![json!({"name": "https", "port": 6443, "protocol": "TCP"})],
-            )
+        let backends = if service.key == Kind::SERVICE.key("default", "kubernetes") {
+            api_servers(&service, domains)
         } else if service.has_pod_selector() {
-            let (addresses, ports) = backends(api, &service);
-            (
-                format!("{name}-{}", suffix(hash(service.uid()), 5)),
-                addresses,
-                ports,
-            )
+            pod_backends(api, &service)
         } else {
             continue;
         };
-        let with_readiness = |is_ready| {
-            let all = addresses.iter().filter(move |it| it.1 == is_ready);
-            non_empty(all.map(|it| json!({"ip": it.0})))
-        };
-        let subsets = (!addresses.is_empty()).then(|| {
-            json!([{
-                "addresses": with_readiness(true),
-                "notReadyAddresses": with_readiness(false),
-                "ports": non_empty(ports.clone()),
-            }])
-        });
-        let endpoints = addresses
-            .iter()
-            .map(|(ip, is_ready)| json!({"addresses": [ip], "conditions": {"ready": is_ready}}));
-        let keys = [(Kind::ENDPOINTS, name), (Kind::ENDPOINT_SLICE, &slice)]
-            .map(|(kind, name)| service.key.sibling(kind, name));
-        api.publish(&keys[0], vec![("/subsets", subsets.into())]);
-        api.publish(
-            &keys[1],
-            vec![
-                ("/addressType", "IPv4".into()),
-                ("/endpoints", non_empty(endpoints)),
-                ("/metadata/labels/kubernetes.io~1service-name", name.into()),
-                ("/ports", non_empty(ports)),
-            ],
-        );
-        published.extend(keys);
+        published.push(publish_endpoints(api, &service, &backends));
+        published.push(publish_slice(api, &service, backends));
     }
-    for object in [Kind::ENDPOINTS, Kind::ENDPOINT_SLICE]
-        .map(|it| api.active(it))
-        .concat()
-    {
-        if !published.contains(&object.key) {
-            api.delete(&object.key);
+
+    for kind in [Kind::ENDPOINTS, Kind::ENDPOINT_SLICE] {
+        for object in api.active(kind) {
+            if !published.contains(&object.key) {
+                api.delete(&object.key);
+            }
         }
     }
 }
 
-fn api_servers(domains: &FailureDomains) -> Vec<(String, bool)> {
-    let serving = domains.members().filter(|it| domains.is_serving(it.0));
+/// Returns the API servers that take writes, or the load balancer of a managed control plane.
+fn api_servers(service: &Object, domains: &FailureDomains) -> Backends {
+    let serving = domains
+        .members()
+        .filter(|(member, ..)| domains.is_serving(*member))
+        .map(|(_, node, _)| node_address(node.index()));
     let managed = domains.etcd().is_none().then(|| API_ADDRESS.into());
-    let addresses = serving.map(|it| node_address(it.1.index())).chain(managed);
-    addresses.map(|it| (it, true)).collect()
+    Backends {
+        slice_name: service.key.name.to_string(),
+        addresses: serving
+            .chain(managed)
+            .map(|ip| BackendAddress { ip, is_ready: true })
+            .collect(),
+        ports: vec![json!({"name": "https", "port": 6443, "protocol": "TCP"})],
+    }
 }
 
-/// Returns the address of each pod of a Service with whether it is ready, and their ports.
-fn backends(api: &Api<'_>, service: &Object) -> (Vec<(String, bool)>, Vec<Value>) {
-    let pods = Vec::from_iter(
-        selected_pods(api, service).filter(|(pod, _)| pod.pod_ip().is_some() && pod.is_active()),
+/// Returns the active pods of a Service that have an address.
+fn pod_backends(store: &Store, service: &Object) -> Backends {
+    let mut addresses = Vec::new();
+    let mut ports = Vec::new();
+    for (pod, is_ready) in selected_pods(store, service) {
+        if let Some(ip) = pod.pod_ip()
+            && pod.is_active()
+        {
+            if addresses.is_empty() {
+                ports = target_ports(service, pod);
+            }
+            let ip = ip.into();
+            addresses.push(BackendAddress { ip, is_ready });
+        }
+    }
+    Backends {
+        slice_name: format!("{}-{}", service.key.name, suffix(hash(service.uid()), 5)),
+        addresses,
+        ports,
+    }
+}
+
+/// Returns the ports of a Service, each with the number that it has on a pod.
+fn target_ports(service: &Object, pod: &Object) -> Vec<Value> {
+    let on_pod = |port: &Value| {
+        let number = target_port(port, pod);
+        json!({"name": port["name"], "port": number, "protocol": port["protocol"]})
+    };
+    service.service_ports().iter().map(on_pod).collect()
+}
+
+/// Writes the Endpoints of a Service, and returns their key.
+fn publish_endpoints(api: &mut Api<'_>, service: &Object, backends: &Backends) -> Key {
+    let with_readiness = |is_ready: bool| {
+        let addresses = backends.addresses.iter();
+        let matching = addresses.filter(|address| address.is_ready == is_ready);
+        non_empty(matching.map(|address| json!({"ip": address.ip})))
+    };
+    let subsets = if backends.addresses.is_empty() {
+        Value::Null
+    } else {
+        json!([{
+            "addresses": with_readiness(true),
+            "notReadyAddresses": with_readiness(false),
+            "ports": non_empty(backends.ports.iter().cloned()),
+        }])
+    };
+
+    let key = service.key.sibling(Kind::ENDPOINTS, &service.key.name);
+    api.publish(&key, [("/subsets", subsets)]);
+    key
+}
+
+/// Writes the EndpointSlice of a Service, and returns its key.
+fn publish_slice(api: &mut Api<'_>, service: &Object, backends: Backends) -> Key {
+    let endpoints = backends.addresses.iter().map(
+        |address| json!({"addresses": [address.ip], "conditions": {"ready": address.is_ready}}),
     );
-    let ports = pods.first().into_iter().flat_map(|(pod, _)| {
-        let port = |it: &Value| json!({"name": it["name"], "port": target_port(it, pod), "protocol": it["protocol"]});
-        service.service_ports().iter().map(port)
-    });
-    let addresses = pods
-        .iter()
-        .map(|(pod, is_ready)| (pod.pod_ip().unwrap_or_default().into(), *is_ready));
-    (addresses.collect(), ports.collect())
+    let fields = [
+        ("/addressType", "IPv4".into()),
+        ("/endpoints", non_empty(endpoints)),
+        (SERVICE_NAME, json!(&*service.key.name)),
+        ("/ports", non_empty(backends.ports)),
+    ];
+
+    let key = service
+        .key
+        .sibling(Kind::ENDPOINT_SLICE, &backends.slice_name);
+    api.publish(&key, fields);
+    key
 }

@@ -1,45 +1,52 @@
-//! The controller that creates the PVCs of generic ephemeral volumes.
+//! The controller that creates the PVCs of generic ephemeral volumes. The garbage collector deletes
+//! them with their pod.
 //!
 //! Source: Kubernetes v1.34 `pkg/controller/volume/ephemeral`.
+//!
+//! Watches: Pod, PVC, Event, admission
 
 use super::api::Api;
 use crate::json::JsonExt;
-use crate::store::{Kind, Object, Store};
+use crate::store::{Key, Kind, Object, Store};
 use serde_json::Value;
 
 pub(super) fn sync(api: &mut Api<'_>, pod: &Object) {
-    for (volume, key) in pod.claims().filter(|it| it.0["ephemeral"].is_object()) {
-        if api.get(&key).is_none() {
-            let template = volume.at("/ephemeral/volumeClaimTemplate").clone();
-            if let Err(error) = api.create_dependent(pod, Kind::CLAIM, &key.name, template) {
-                warn(
-                    api,
-                    pod,
-                    volume,
-                    &format!("create PVC {}: {error}", key.name),
-                );
-            }
+    for (volume, key) in ephemeral_claims(pod) {
+        if api.get(&key).is_some() {
+            continue;
+        }
+        let template = volume.at("/ephemeral/volumeClaimTemplate").clone();
+        if let Err(rejection) = api.create_dependent(pod, Kind::CLAIM, &key.name, template) {
+            let error = format!("create PVC {}: {rejection}", key.name);
+            warn(api, pod, volume, &error);
         }
     }
+
     if let Some((volume, error)) = foreign_claim(api, pod) {
         warn(api, pod, volume, &error);
     }
 }
 
+/// Returns the first ephemeral volume whose name is taken by a PVC that the pod must not use, with
+/// the error that says so.
+pub(crate) fn foreign_claim<'p>(store: &Store, pod: &'p Object) -> Option<(&'p Value, String)> {
+    let is_foreign = |key: &Key| store.get(key).is_some_and(|claim| !claim.is_owned_by(pod));
+    let (volume, key) = ephemeral_claims(pod).find(|(_, key)| is_foreign(key))?;
+    let namespace = &key.namespace;
+    let error = format!(
+        "PVC {namespace}/{} was not created for pod {namespace}/{} (pod is not owner)",
+        key.name, pod.key.name
+    );
+    Some((volume, error))
+}
+
+/// Returns each ephemeral volume of a pod, with the key of its PVC.
+fn ephemeral_claims(pod: &Object) -> impl Iterator<Item = (&Value, Key)> {
+    pod.claims()
+        .filter(|(volume, _)| volume["ephemeral"].is_object())
+}
+
 fn warn(api: &mut Api<'_>, pod: &Object, volume: &Value, error: &str) {
     let message = format!("ephemeral volume {}: {error}", volume.text("/name"));
     api.warn(&pod.key, "FailedBinding", message);
-}
-
-/// Returns an ephemeral volume whose name is taken by a PVC that the pod must not use, with the
-/// error that says so.
-pub(crate) fn foreign_claim<'p>(store: &Store, pod: &'p Object) -> Option<(&'p Value, String)> {
-    let (volume, claim) = pod.claims().find(|(volume, key)| {
-        volume["ephemeral"].is_object() && store.get(key).is_some_and(|it| !it.is_owned_by(pod))
-    })?;
-    let (namespace, claim, pod) = (&claim.namespace, &claim.name, &pod.key.name);
-    let error = format!(
-        "PVC {namespace}/{claim} was not created for pod {namespace}/{pod} (pod is not owner)"
-    );
-    Some((volume, error))
 }

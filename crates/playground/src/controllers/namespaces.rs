@@ -1,5 +1,12 @@
 //! The controllers that give every namespace its default ServiceAccount and the cluster's
-//! certificate.
+//! certificate. The one that empties a deleted namespace is in `store/garbage.rs`.
+//!
+//! Source: Kubernetes v1.34 `pkg/controller/serviceaccount` and
+//! `pkg/controller/certificates/rootcacertpublisher`.
+//!
+//! Not modeled: the certificate itself, which is empty.
+//!
+//! Watches: Namespace, ServiceAccount, ConfigMap
 
 use super::api::Api;
 use crate::store::{Kind, Object};

@@ -1,4 +1,9 @@
-//! The ResourceQuota controller.
+//! The ResourceQuota controller, which shows in the status of a quota how much of it is used.
+//! Admission does not rely on that, but counts by itself.
+//!
+//! Source: Kubernetes v1.34 `pkg/controller/resourcequota`.
+//!
+//! Watches: ResourceQuota, every other namespaced kind but Event, time
 
 use super::api::Api;
 use crate::objects::PodExt;
@@ -6,12 +11,16 @@ use crate::store::validate::quota_status;
 use crate::store::{Kind, Object};
 
 pub(super) fn sync(api: &mut Api<'_>, quota: &Object) {
-    let pods = api.list_in(Kind::POD, &quota.key.namespace);
-    let deadlines = pods
-        .filter(|it| it.is_terminating())
-        .map(|pod| pod.quota_deadline());
-    if let Some(next) = deadlines.filter(|it| *it > api.now).min() {
-        api.has_passed(next, 0);
+    // A pod that is stuck Terminating stops counting without any write.
+    let next_deadline = api
+        .list_in(Kind::POD, &quota.key.namespace)
+        .filter(|pod| pod.is_terminating())
+        .map(|pod| pod.quota_deadline())
+        .filter(|deadline| *deadline > api.now)
+        .min();
+    if let Some(deadline) = next_deadline {
+        api.memory.wake_at(deadline);
     }
+
     api.set_status(&quota.key, quota_status(api, quota));
 }

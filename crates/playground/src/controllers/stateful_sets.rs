@@ -1,124 +1,97 @@
-//! The StatefulSet controller.
+//! The StatefulSet controller, which keeps one pod for each ordinal. [`claims`] gives each its
+//! PVCs, and [`revisions`] keeps the pod templates.
 //!
 //! Source: Kubernetes v1.34 `pkg/controller/statefulset`.
+//!
+//! Not modeled: `maxUnavailable`, and creating parallel pods in growing batches.
+//!
+//! Watches: StatefulSet, ControllerRevision, ReplicaSet, Pod, PVC, Event, admission, time
 
-use super::api::Api;
+mod claims;
+mod revisions;
+
+pub(crate) use revisions::update_revision;
+
+use super::api::{Api, Rejection};
+use super::ownership::adopt_and_release_if;
 use crate::json::{JsonExt, non_empty, non_zero};
-use crate::objects::{PodExt, PodSpecExt, ResourceExt, WorkloadExt, meta, pod, workload};
+use crate::objects::{PodExt, PodSpecExt, ResourceExt, WorkloadExt, pod, workload};
 use crate::store::{Key, Kind, Object};
+use revisions::is_at;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::fmt::{self, Display};
 use std::ops::Range;
 
 const POD_NAME: &str = "/metadata/labels/statefulset.kubernetes.io~1pod-name";
+const POD_INDEX: &str = "/metadata/labels/apps.kubernetes.io~1pod-index";
 
-/// One look at a StatefulSet.
-struct Sync<'a, 'b> {
+/// One sync of a StatefulSet.
+struct StatefulSetSync<'a, 'b> {
     api: &'a mut Api<'b>,
     set: &'a Object,
-    /// Its pods, by ordinal.
+    /// Its pods by ordinal, as they were found or created.
     pods: BTreeMap<u64, Object>,
     /// The ordinals that it should have.
     ordinals: Range<u64>,
-    /// The ControllerRevisions from before the rollout, and of the pod template.
+    /// The ControllerRevision from before the rollout.
     current: Object,
+    /// The ControllerRevision of the pod template.
     update: Object,
+    /// Whether a replica has to wait for the one before it.
     is_ordered: bool,
 }
 
-pub(super) fn sync(api: &mut Api<'_>, set: &Object) {
-    let Some(update) = update_revision(api, set) else {
-        return;
-    };
-    let current = set.key.sibling(
-        Kind::CONTROLLER_REVISION,
-        set.text("/status/currentRevision"),
-    );
-    let pods = api.adopt_and_release(set, Kind::POD, |it| ordinal(set, it).is_some());
-    let start = set.count("/spec/ordinals/start");
-    let mut sync = Sync {
-        set,
-        pods: pods
-            .into_iter()
-            .filter_map(|it| Some((ordinal(set, &it)?, it)))
-            .collect(),
-        ordinals: start..start + set.replicas(),
-        current: api.get(&current).unwrap_or(&update).clone(),
-        update,
-        is_ordered: set.text("/spec/podManagementPolicy") != "Parallel",
-        api,
-    };
-    if sync.scale_up() && sync.scale_down() && sync.is_rolling() {
-        sync.replace_outdated();
-    }
-    sync.report();
+/// Why a replica was not created. It is displayed as the end of the event about that.
+enum ReplicaError {
+    ClaimTerminating(Key),
+    ClaimRejected(Key, Rejection),
+    PodRejected(Rejection),
 }
 
-fn ordinal(set: &Object, pod: &Object) -> Option<u64> {
-    let (name, ordinal) = pod.key.name.rsplit_once('-')?;
-    ordinal.parse().ok().filter(|_| *name == *set.key.name)
-}
-
-/// Returns the ControllerRevision of the pod template, which it creates or renumbers as the latest.
-pub(crate) fn update_revision(api: &mut Api<'_>, set: &Object) -> Option<Object> {
-    let (history, template) = (
-        api.adopt_and_release(set, Kind::CONTROLLER_REVISION, |_| true),
-        set.template(),
-    );
-    let latest = history.iter().map(|old| old.revision()).max().unwrap_or(0);
-    match history
-        .iter()
-        .find(|it| it.at("/data/spec/template") == template)
-    {
-        Some(revision) if revision.revision() == latest => Some(revision.clone()),
-        Some(revision) => Some(api.patch(revision, &json!({"revision": latest + 1}))),
-        None => {
-            let name = format!("{}-{}", set.key.name, api.template_hash(set));
-            let key = set.key.sibling(Kind::CONTROLLER_REVISION, &name);
-            let fields = [
-                ("/data/spec/template", template.clone()),
-                (meta::LABELS, template.at(meta::LABELS).clone()),
-                ("/revision", (latest + 1).into()),
-                (
-                    workload::CHANGE_CAUSE,
-                    set.at(workload::CHANGE_CAUSE).clone(),
-                ),
-                (meta::OWNER_REFERENCES, set.as_owner()),
-            ];
-            api.publish(&key, fields);
-            api.get(&key).cloned()
+impl Display for ReplicaError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            ReplicaError::ClaimTerminating(key) => write!(f, "pvc {} is being deleted", key.name),
+            ReplicaError::ClaimRejected(key, rejection) => {
+                write!(f, "failed to create PVC {}: {rejection}", key.name)
+            }
+            ReplicaError::PodRejected(rejection) => rejection.fmt(f),
         }
     }
 }
 
-/// Returns the key and the template of each PVC of a replica.
-fn claims(set: &Object, ordinal: u64) -> impl Iterator<Item = (Key, &Value)> {
-    set.claim_templates().iter().map(move |template| {
-        let name = format!("{}-{}-{ordinal}", template.name(), set.key.name);
-        (set.key.sibling(Kind::CLAIM, &name), template)
-    })
+pub(super) fn sync(api: &mut Api<'_>, set: &Object) {
+    let Some(mut sync) = StatefulSetSync::start(api, set) else {
+        return;
+    };
+    if sync.scale_up() && sync.scale_down() && sync.is_rolling() {
+        sync.replace_outdated();
+    }
+
+    let pods = sync.api.dependents(Kind::POD, set);
+    if sync.is_rolled_out(&pods) {
+        sync.current = sync.update.clone();
+    }
+    sync.write_status(&pods);
+    revisions::trim(sync.api, set, [&sync.current, &sync.update], &pods);
 }
 
 /// Returns the manifest of a replica, without its owner.
 pub(crate) fn replica(set: &Object, revision: &Object, ordinal: u64) -> Value {
-    let name = format!("{}-{ordinal}", set.key.name);
-    let mut pod = revision.at("/data/spec/template").clone();
+    let name = pod_name(set, ordinal);
+    let service = set.text("/spec/serviceName");
+    let mut pod = revision.at(revisions::TEMPLATE).clone();
     pod.set(workload::REVISION_HASH, &*revision.key.name);
     pod.set(POD_NAME, &*name);
-    pod.set(
-        "/metadata/labels/apps.kubernetes.io~1pod-index",
-        ordinal.to_string(),
-    );
+    pod.set(POD_INDEX, ordinal.to_string());
     pod.set(pod::HOSTNAME, name);
-    pod.set(
-        pod::SUBDOMAIN,
-        Some(set.text("/spec/serviceName")).filter(|it| !it.is_empty()),
-    );
-    let mut volumes = Vec::from_iter(claims(set, ordinal).map(|(key, template)| {
-        json!({"name": template.at(meta::NAME), "persistentVolumeClaim": {"claimName": &*key.name}})
-    }));
+    pod.set(pod::SUBDOMAIN, (!service.is_empty()).then_some(service));
+
+    // A claim template replaces a volume with its name.
+    let mut volumes = claims::volumes(set, ordinal);
     for volume in pod.spec().volumes() {
-        if volumes.iter().all(|it| it["name"] != volume["name"]) {
+        if volumes.iter().all(|other| other["name"] != volume["name"]) {
             volumes.push(volume.clone());
         }
     }
@@ -126,201 +99,203 @@ pub(crate) fn replica(set: &Object, revision: &Object, ordinal: u64) -> Value {
     pod
 }
 
-fn is_at(pod: &Object, revision: &Object) -> bool {
-    *pod.text(workload::REVISION_HASH) == *revision.key.name
+fn pod_name(set: &Object, ordinal: u64) -> String {
+    format!("{}-{ordinal}", set.key.name)
 }
 
-impl Sync<'_, '_> {
-    fn is_rolling(&self) -> bool {
-        self.set.update_strategy() == "RollingUpdate"
+/// Returns `None` for a pod that is not named like a replica of this StatefulSet.
+fn ordinal_of(set: &Object, pod: &Object) -> Option<u64> {
+    let (prefix, ordinal) = pod.key.name.rsplit_once('-')?;
+    if *prefix != *set.key.name {
+        return None;
+    }
+    ordinal.parse().ok()
+}
+
+impl<'a, 'b> StatefulSetSync<'a, 'b> {
+    /// Claims the revisions and the pods of a StatefulSet. Returns `None` if it has no
+    /// [revision to update to](update_revision).
+    fn start(api: &'a mut Api<'b>, set: &'a Object) -> Option<Self> {
+        let update = update_revision(api, set)?;
+        let is_replica = |pod: &Object| ordinal_of(set, pod).is_some();
+        let pods = adopt_and_release_if(api, set, Kind::POD, is_replica)
+            .into_iter()
+            .filter_map(|pod| Some((ordinal_of(set, &pod)?, pod)))
+            .collect();
+        let current = revisions::current(api, set).unwrap_or(&update).clone();
+        let first = set.count("/spec/ordinals/start");
+        Some(StatefulSetSync {
+            api,
+            set,
+            pods,
+            ordinals: first..first + set.replicas(),
+            current,
+            update,
+            is_ordered: set.text("/spec/podManagementPolicy") != "Parallel",
+        })
     }
 
-    fn is_available(&mut self, ordinal: u64) -> bool {
-        self.pods
-            .get(&ordinal)
-            .is_some_and(|it| self.api.is_available(it, self.set))
-    }
-
-    /// Creates the missing replicas. Returns `false` if it has to wait for one.
+    /// Creates the missing replicas, lowest first. Returns `false` if it has to wait for one.
     fn scale_up(&mut self) -> bool {
-        self.ordinals.clone().all(|ordinal| {
+        for ordinal in self.ordinals.clone() {
             match self.pods.get(&ordinal).cloned() {
                 None => self.create_replica(ordinal),
                 Some(pod) if pod.is_finished() => self.delete_replica(&pod),
-                Some(pod) if pod.phase() == "Pending" => drop(self.create_claims(ordinal)),
+                Some(pod) if pod.phase() == "Pending" => {
+                    // It may be waiting for a PVC that was deleted. The next sync tries again.
+                    let _ = self.create_claims(ordinal);
+                }
                 Some(_) => {}
             }
             self.restore_identity(ordinal);
             self.apply_retention_policy(ordinal);
-            !self.is_ordered || self.is_available(ordinal)
-        })
+            if self.is_ordered && !self.is_available(ordinal) {
+                return false;
+            }
+        }
+        true
     }
 
     /// Deletes the surplus replicas, highest first. Returns `false` if it has to wait for one.
     fn scale_down(&mut self) -> bool {
         let mut condemned = self.pods.clone();
-        condemned.retain(|it, _| !self.ordinals.contains(it));
-        for ordinal in condemned.keys() {
-            self.apply_retention_policy(*ordinal);
+        condemned.retain(|ordinal, _| !self.ordinals.contains(ordinal));
+        for &ordinal in condemned.keys() {
+            self.apply_retention_policy(ordinal);
         }
-        let first_unavailable = condemned.keys().find(|it| !self.is_available(**it));
-        condemned.iter().rev().all(|(ordinal, pod)| {
-            if !self.is_ordered || self.is_available(*ordinal) || first_unavailable == Some(ordinal)
+
+        let lowest_unavailable = condemned
+            .keys()
+            .find(|&&ordinal| !self.is_available(ordinal));
+        for (ordinal, pod) in condemned.iter().rev() {
+            // In order, a replica that is unavailable goes only if none below it is.
+            if !self.is_ordered
+                || self.is_available(*ordinal)
+                || lowest_unavailable == Some(ordinal)
             {
                 self.delete_replica(pod);
             }
-            !self.is_ordered
-        })
+            if self.is_ordered {
+                return false;
+            }
+        }
+        true
     }
 
     /// Deletes the highest outdated replica, if all those above it are available.
     fn replace_outdated(&mut self) {
-        let partition = self
-            .set
-            .count("/spec/updateStrategy/rollingUpdate/partition");
-        for ordinal in (self.ordinals.start + partition..self.ordinals.end).rev() {
-            match self.pods.get(&ordinal).cloned() {
-                Some(pod) if !is_at(&pod, &self.update) => return self.delete_replica(&pod),
-                _ if !self.is_available(ordinal) => return,
-                _ => {}
+        let lowest = self.ordinals.start + self.partition();
+        for ordinal in (lowest..self.ordinals.end).rev() {
+            if let Some(pod) = self.pods.get(&ordinal).cloned()
+                && !is_at(&pod, &self.update)
+            {
+                self.delete_replica(&pod);
+                return;
+            }
+            if !self.is_available(ordinal) {
+                return;
             }
         }
     }
 
-    fn create_replica(&mut self, ordinal: u64) {
+    /// Returns whether a rolling update has left only the wanted pods, all updated and ready.
+    fn is_rolled_out(&self, pods: &[Object]) -> bool {
+        let is_done =
+            |pod: &Object| !pod.is_terminating() && is_at(pod, &self.update) && pod.is("Ready");
+        self.is_rolling() && pods.len() == self.set.replicas() as usize && pods.iter().all(is_done)
+    }
+
+    fn write_status(&mut self, pods: &[Object]) {
         let set = self.set;
-        let name = format!("{}-{ordinal}", set.key.name);
-        let action = format!("create Pod {name} in StatefulSet {}", set.key.name);
-        let kept = match set.rolling_update() {
-            Value::Null if self.is_rolling() => set.count("/status/currentReplicas"),
-            limits => limits.count("/partition"),
+        let count_at = |revision: &Object| {
+            pods.iter()
+                .filter(|pod| !pod.is_terminating() && is_at(pod, revision))
+                .count()
         };
-        let revision = if ordinal < self.ordinals.start + kept {
+        let available = pods.iter().filter(|pod| self.api.is_available(pod, set));
+        let ready = pods.iter().filter(|pod| pod.is("Ready"));
+        let status = json!({
+            "availableReplicas": available.count(),
+            "currentReplicas": non_zero(count_at(&self.current)),
+            "currentRevision": &*self.current.key.name,
+            "observedGeneration": set.generation(),
+            "readyReplicas": non_zero(ready.count()),
+            "replicas": pods.len(),
+            "updateRevision": &*self.update.key.name,
+            "updatedReplicas": non_zero(count_at(&self.update)),
+        });
+        self.api.set_status(&set.key, status);
+    }
+
+    fn is_rolling(&self) -> bool {
+        self.set.update_strategy() == "RollingUpdate"
+    }
+
+    /// Returns how many of the lowest replicas a rolling update leaves alone.
+    fn partition(&self) -> u64 {
+        self.set.rolling_update().count("/partition")
+    }
+
+    /// Returns whether a replica exists and is [available](Api::is_available).
+    fn is_available(&mut self, ordinal: u64) -> bool {
+        let pod = self.pods.get(&ordinal);
+        pod.is_some_and(|pod| self.api.is_available(pod, self.set))
+    }
+
+    /// Returns the revision from which a missing replica is created (`newVersionedStatefulSetPod`).
+    fn revision_for(&self, ordinal: u64) -> &Object {
+        let kept = if self.is_rolling() && self.set.rolling_update().is_null() {
+            self.set.count("/status/currentReplicas")
+        } else {
+            self.partition()
+        };
+        if ordinal < self.ordinals.start + kept {
             &self.current
         } else {
             &self.update
-        };
-        let pod = replica(set, revision, ordinal);
-        let claims = self.create_claims(ordinal);
-        match claims.and_then(|()| self.api.create_dependent(set, Kind::POD, &name, pod)) {
-            Ok(pod) => {
-                self.pods.insert(ordinal, pod);
-                self.api
-                    .record(&set.key, "SuccessfulCreate", format!("{action} successful"));
-            }
-            Err(reason) => self.api.warn(
-                &set.key,
-                "FailedCreate",
-                format!("{action} failed error: {reason}"),
-            ),
         }
     }
 
-    /// Creates the PVCs that a replica lacks, or returns why it cannot have them.
-    fn create_claims(&mut self, ordinal: u64) -> Result<(), String> {
+    /// Creates the PVCs and the pod of a replica, and reports either outcome.
+    fn create_replica(&mut self, ordinal: u64) {
         let set = self.set;
-        for (key, template) in claims(set, ordinal) {
-            let (name, owner) = (&key.name, &set.key.name);
-            match self.api.get(&key) {
-                Some(claim) if claim.is_terminating() => {
-                    return Err(format!("pvc {name} is being deleted"));
-                }
-                Some(_) => continue,
-                None => {}
+        let name = pod_name(set, ordinal);
+        let manifest = replica(set, self.revision_for(ordinal), ordinal);
+        let created = self.create_claims(ordinal).and_then(|()| {
+            self.api
+                .create_dependent(set, Kind::POD, &name, manifest)
+                .map_err(ReplicaError::PodRejected)
+        });
+
+        let action = format!("create Pod {name} in StatefulSet {}", set.key.name);
+        match created {
+            Ok(pod) => {
+                self.pods.insert(ordinal, pod);
+                let message = format!("{action} successful");
+                self.api.record(&set.key, "SuccessfulCreate", message);
             }
-            let mut claim = template.clone();
-            for (label, value) in set.fields("/spec/selector/matchLabels") {
-                claim["metadata"]["labels"][label] = value.clone();
-            }
-            if let Err(error) = self.api.create(&set.key, &key, claim) {
-                let message = format!(
-                    "create Claim {name} for Pod {owner}-{ordinal} in StatefulSet {owner} failed \
-                     error: {error}"
-                );
+            Err(error) => {
+                let message = format!("{action} failed error: {error}");
                 self.api.warn(&set.key, "FailedCreate", message);
-                return Err(format!("failed to create PVC {name}: {error}"));
             }
-            let message =
-                format!("create Claim {name} Pod {owner}-{ordinal} in StatefulSet {owner} success");
-            self.api.record(&set.key, "SuccessfulCreate", message);
         }
-        Ok(())
     }
 
     fn delete_replica(&mut self, pod: &Object) {
-        if !pod.is_terminating() {
-            let set = &self.set.key;
-            self.api.delete(&pod.key);
-            let message = format!(
-                "delete Pod {} in StatefulSet {} successful",
-                pod.key.name, set.name
-            );
-            self.api.record(set, "SuccessfulDelete", message);
-        }
+        let (name, owner) = (&pod.key.name, &self.set.key.name);
+        self.api.delete_dependent(
+            self.set,
+            pod,
+            format_args!("delete Pod {name} in StatefulSet {owner} successful"),
+        );
     }
 
+    /// Puts back the label with the name of a replica, if somebody has changed it.
     fn restore_identity(&mut self, ordinal: u64) {
-        if let Some(pod) = self
-            .pods
-            .get(&ordinal)
-            .filter(|it| *it.text(POD_NAME) != *it.key.name)
+        if let Some(pod) = self.pods.get(&ordinal)
+            && *pod.text(POD_NAME) != *pod.key.name
         {
             self.api.set(&pod.key, POD_NAME, &*pod.key.name);
         }
-    }
-
-    /// Makes the PVCs of an existing replica dependents of the object with which they are to be
-    /// deleted, unless something else controls them.
-    fn apply_retention_policy(&mut self, ordinal: u64) {
-        let (set, Some(pod)) = (self.set, self.pods.get(&ordinal)) else {
-            return;
-        };
-        let policy = set.at("/spec/persistentVolumeClaimRetentionPolicy");
-        let owner = if policy["whenScaled"] == "Delete" && !self.ordinals.contains(&ordinal) {
-            Some(pod)
-        } else {
-            (policy["whenDeleted"] == "Delete").then_some(set)
-        };
-        for (key, _) in claims(set, ordinal) {
-            let Some(claim) = self.api.get(&key).cloned() else {
-                continue;
-            };
-            let is_own = |it: &Value| it["uid"] == set.uid() || it["uid"] == pod.uid();
-            let owner = owner.filter(|_| claim.controller().is_none_or(is_own));
-            self.api.replace_owners(&claim, is_own, owner);
-        }
-    }
-
-    /// Writes the status, and trims the history.
-    fn report(&mut self) {
-        let (set, pods) = (self.set, self.api.dependents(Kind::POD, self.set));
-        let count = |revision: &Object| {
-            pods.iter()
-                .filter(|it| !it.is_terminating() && is_at(it, revision))
-                .count()
-        };
-        let ready = pods.iter().filter(|it| it.is("Ready")).count();
-        let wanted = set.replicas() as usize;
-        if self.is_rolling() && [count(&self.update), ready, pods.len()] == [wanted; 3] {
-            self.current = self.update.clone();
-        }
-        let status = json!({
-            "availableReplicas": pods.iter().filter(|it| self.api.is_available(it, set)).count(),
-            "currentReplicas": non_zero(count(&self.current)),
-            "currentRevision": &*self.current.key.name,
-            "observedGeneration": set.at(meta::GENERATION),
-            "readyReplicas": non_zero(ready),
-            "replicas": pods.len(),
-            "updateRevision": &*self.update.key.name,
-            "updatedReplicas": non_zero(count(&self.update)),
-        });
-        self.api.set_status(&set.key, status);
-        let mut unused = self.api.dependents(Kind::CONTROLLER_REVISION, set);
-        unused.retain(|it| {
-            it.key != self.current.key
-                && it.key != self.update.key
-                && !pods.iter().any(|pod| is_at(pod, it))
-        });
-        self.api.trim_history(set, unused);
     }
 }

@@ -56,6 +56,12 @@ pub(crate) trait PodExt: ResourceExt {
         matches!(self.phase(), "Succeeded" | "Failed")
     }
 
+    /// Returns since when its `Ready` condition has had its status, whichever that is.
+    fn readiness_changed_at(&self) -> Millis {
+        let condition = self.condition("Ready");
+        condition.time("/lastTransitionTime")
+    }
+
     /// Returns when it stops counting against quotas, if it is stuck Terminating.
     fn quota_deadline(&self) -> Millis {
         let grace = self.deletion_grace_seconds().unwrap_or_default();

@@ -1,0 +1,57 @@
+//! The state that real controllers keep in their processes: timers, backoffs and the like.
+
+use crate::store::Key;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use tsunagu_model::time::Millis;
+
+/// What the controllers keep outside the store.
+#[derive(Clone, Default)]
+pub(crate) struct Memory {
+    /// When one of them next acts by itself.
+    pub(crate) timer: Option<Millis>,
+    /// When a CronJob is next due. This is apart from the timer, because it never ends.
+    pub(crate) next_cron_job: Option<Millis>,
+    /// When each Job may replace a failed pod, by its UID.
+    pub(super) job_backoffs: BTreeMap<String, Millis>,
+    /// A digest of each pod template that a workload has had, oldest first.
+    templates: Rc<BTreeMap<Key, Vec<u64>>>,
+}
+
+impl Memory {
+    /// Returns whether `time` has come. If not, the controllers run again when it has.
+    pub(crate) fn is_due(&mut self, time: Millis, now: Millis) -> bool {
+        if time > now {
+            self.wake_at(time);
+        }
+        time <= now
+    }
+
+    /// Makes the controllers run again at a future time, or earlier.
+    pub(super) fn wake_at(&mut self, time: Millis) {
+        advance(&mut self.timer, time);
+    }
+
+    /// Makes the controllers run again when a CronJob is due, or earlier.
+    pub(super) fn wake_for_cron_job(&mut self, time: Millis) {
+        advance(&mut self.next_cron_job, time);
+    }
+
+    /// Returns the digests of the pod templates that a workload has had, oldest first.
+    pub(super) fn templates(&self, workload: &Key) -> &[u64] {
+        self.templates.get(workload).map_or(&[], Vec::as_slice)
+    }
+
+    /// Appends a digest to the [templates](Self::templates) of a workload, and returns its index.
+    pub(super) fn add_template(&mut self, workload: &Key, digest: u64) -> usize {
+        let templates = Rc::make_mut(&mut self.templates);
+        let digests = templates.entry(workload.clone()).or_default();
+        digests.push(digest);
+        digests.len() - 1
+    }
+}
+
+/// Sets a timer to `time`, unless it goes off before that.
+fn advance(timer: &mut Option<Millis>, time: Millis) {
+    *timer = Some(timer.map_or(time, |earlier| earlier.min(time)));
+}
