@@ -1,79 +1,111 @@
-//! Gives a manifest the form in which it is stored. Most defaults are in `rules.txt`.
+//! Gives a manifest the form in which it is stored. Most defaults are in the schema and in
+//! `rules.txt`, and those of a pod are in [`pods`].
+//!
+//! Source: Kubernetes v1.34 `pkg/apis/*/v1/defaults.go`.
 
 use super::decode::{decode_base64, zero};
-use super::rules::{compare, set_defaults};
-use super::{items_mut, limit_ranges};
+use super::paths::lookup;
+use super::rules::{Action, RULES, operand};
+use super::{limit_ranges, pods};
 use crate::json::{JsonExt, non_empty, plain};
-use crate::objects::pod::CONTAINER_LISTS;
-use crate::objects::{
-    ClassExt, PodSpecExt, ResourceExt, ServiceExt, StorageExt, claim, meta, pod, service,
-};
-use crate::store::schema::{Shape, Type};
+use crate::objects::{ClassExt, ResourceExt, StorageExt, claim, meta, service};
+use crate::store::schema::{Field, Shape, Type};
 use crate::store::{Key, Kind, Store};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
-use std::cmp::Ordering;
-use tsunagu_model::cluster::{Quantity, Taint};
+use std::collections::BTreeSet;
+use tsunagu_model::cluster::Quantity;
 use tsunagu_printer::yaml::remove_nulls;
 
-/// The precisions of quantities, as powers of ten.
+// The precisions of quantities, as powers of ten.
 const MILLI: i8 = -3;
 const NANO: i8 = -9;
 
 /// Adds the name and the defaults of an object, and drops its empty fields.
 pub(crate) fn normalize(key: &Key, manifest: &mut Value) {
     remove_nulls(manifest);
+    let namespace = key.kind.is_namespaced().then_some(&*key.namespace);
     manifest.set("/apiVersion", key.kind.info().api_version.as_str());
     manifest.set("/kind", key.kind.name());
     manifest.set(meta::NAME, &*key.name);
-    manifest.set(
-        meta::NAMESPACE,
-        key.kind.is_namespaced().then_some(&*key.namespace),
-    );
-    visit(key.kind.schema(), manifest);
+    manifest.set(meta::NAMESPACE, namespace);
+
+    normalize_value(key.kind.schema(), manifest);
+
     match key.kind {
-        Kind::POD => set_pod_defaults(manifest),
-        Kind::CLAIM => set_defaults("claim", &mut manifest["spec"]),
+        Kind::POD => pods::set_defaults(manifest),
+        Kind::CLAIM => apply_default_rules("claim", &mut manifest["spec"]),
         Kind::NAMESPACE => {
-            manifest.set("/metadata/labels/kubernetes.io~1metadata.name", &*key.name)
+            manifest.set("/metadata/labels/kubernetes.io~1metadata.name", &*key.name);
         }
-        Kind::SECRET if manifest["stringData"].is_object() => {
-            let encoded = manifest
-                .fields("/stringData")
-                .map(|(name, it)| (name.clone(), STANDARD.encode(it.text(""))));
-            let patch = json!({"data": Value::from_iter(encoded), "stringData": null});
-            json_patch::merge(manifest, &patch);
-        }
+        Kind::SECRET => encode_string_data(manifest),
         Kind::SERVICE => {
-            let address = manifest
-                .at(service::CLUSTER_IP)
-                .as_str()
-                .map(|it| json!([it]));
-            manifest.set_default(service::CLUSTER_IPS, address);
+            if let Some(address) = manifest.at(service::CLUSTER_IP).as_str() {
+                manifest.set_default(service::CLUSTER_IPS, json!([address]));
+            }
         }
         // The API server prints this field as null if it is empty.
         kind if kind.schema().field("rules").is_some() => {
-            manifest["rules"] = non_empty(manifest.items("/rules").to_vec())
+            manifest["rules"] = non_empty(manifest.items("/rules").to_vec());
         }
         _ => {}
     }
 }
 
-fn visit(ty: Type, value: &mut Value) {
+/// Gives a new PVC without a class the newest default, as the `DefaultStorageClass` plugin does.
+pub(super) fn set_default_class(store: &Store, claim: &mut Value) {
+    if claim.class_name().is_some() {
+        return;
+    }
+    let newest = store
+        .list(Kind::CLASS)
+        .filter(|class| class.is_default_class())
+        .max_by_key(|class| (class.created_at(), class.resource_version()));
+    claim.set_default(claim::CLASS_NAME, newest.map(|class| &*class.key.name));
+}
+
+/// Labels the pods of a new Job with its name and its UID, and selects them.
+///
+/// Source: `generateSelector` in `pkg/registry/batch/job`.
+pub(crate) fn generate_selector(job: &mut Value, name: &str, uid: &str) {
+    const POD_LABELS: &str = "/spec/template/metadata/labels";
+    const SELECTED_UID: &str = "/spec/selector/matchLabels/batch.kubernetes.io~1controller-uid";
+
+    // A Job without labels has been given those of its pods, and gets the new ones too.
+    let shares_labels = job.at(meta::LABELS) == job.at(POD_LABELS);
+    for prefix in ["", "batch.kubernetes.io~1"] {
+        job.set(&format!("{POD_LABELS}/{prefix}job-name"), name);
+        job.set(&format!("{POD_LABELS}/{prefix}controller-uid"), uid);
+    }
+    job.set(SELECTED_UID, uid);
+    if shares_labels {
+        job.set(meta::LABELS, job.at(POD_LABELS).clone());
+    }
+}
+
+/// Normalizes a value of this type, and everything in it.
+fn normalize_value(ty: Type, value: &mut Value) {
+    if value.is_null() {
+        *value = zero(ty);
+    }
     match (ty.shape(), &mut *value) {
-        (_, Value::Null) => {
-            *value = zero(ty);
-            visit(ty, value);
+        (Shape::Struct(_), Value::Object(_)) => normalize_struct(ty, value),
+        (Shape::List(item_type), Value::Array(items)) => {
+            for item in items {
+                normalize_value(item_type, item);
+            }
         }
-        (Shape::Struct(_), Value::Object(_)) => visit_struct(ty, value),
-        (Shape::List(ty), Value::Array(items)) => items.iter_mut().for_each(|it| visit(ty, it)),
         // This is a `ResourceList`.
-        (Shape::Map(Type("Quantity")), Value::Object(entries)) => {
-            entries.values_mut().for_each(|it| round_up(it, MILLI))
+        (Shape::Map(Type("Quantity")), Value::Object(amounts)) => {
+            for amount in amounts.values_mut() {
+                round_up(amount, MILLI);
+            }
         }
-        (Shape::Map(ty), Value::Object(entries)) => {
-            entries.values_mut().for_each(|it| visit(ty, it))
+        (Shape::Map(entry_type), Value::Object(entries)) => {
+            for entry in entries.values_mut() {
+                normalize_value(entry_type, entry);
+            }
         }
         _ if ty.0 == "Quantity" => round_up(value, NANO),
         _ if ty.0 == "byte" => {
@@ -84,188 +116,77 @@ fn visit(ty: Type, value: &mut Value) {
     }
 }
 
-/// Gives a quantity its canonical form.
+/// Sets the defaults of a struct, and only then those of its fields, which it may have added.
+fn normalize_struct(ty: Type, value: &mut Value) {
+    // A status stays as its controller wrote it.
+    let fields = || ty.fields().filter(|(name, _)| *name != "status");
+    for (name, field) in fields() {
+        let needs_default = match value.get(name) {
+            Some(child) => is_empty(field, child),
+            None => !field.default.is_null(),
+        };
+        if needs_default {
+            value.set(&format!("/{name}"), field.default.clone());
+        }
+    }
+
+    match ty.0 {
+        // It has nothing but its name.
+        "Volume" if value.fields("").count() == 1 => value.set("/emptyDir", json!({})),
+        "LimitRangeItem" => limit_ranges::set_defaults(value),
+        _ => {}
+    }
+    apply_default_rules(ty.0, value);
+
+    for (name, field) in fields() {
+        if let Some(child) = value.get_mut(name) {
+            normalize_value(field.ty, child);
+        }
+    }
+}
+
+/// Returns whether Go cannot tell this value of a field from none. It can for an empty struct.
+fn is_empty(field: &Field, value: &Value) -> bool {
+    let is_collection = field.ty != field.ty.item();
+    match value {
+        Value::Array(items) => items.is_empty(),
+        Value::Object(entries) => is_collection && entries.is_empty(),
+        scalar => field.omits_zero && (scalar == "" || scalar == 0 || scalar == false),
+    }
+}
+
+/// Runs the `default` and `set` rules of a type or a group, but not those of its fields.
+fn apply_default_rules(section: &str, parent: &mut Value) {
+    for rule in RULES.get(section).into_iter().flatten() {
+        let (Action::Default(new) | Action::Set(new)) = rule.action else {
+            continue;
+        };
+        let overwrites = matches!(rule.action, Action::Set(_));
+        for field in &rule.fields {
+            let old = lookup(parent, field);
+            if (overwrites || old.is_null()) && rule.applies(parent, old, &mut BTreeSet::new()) {
+                let pointer = format!("/{}", field.replace('.', "/"));
+                parent.set(&pointer, operand(parent, new));
+            }
+        }
+    }
+}
+
+/// Gives a quantity its canonical form. A malformed one stays as it is.
 fn round_up(value: &mut Value, scale: i8) {
     if let Ok(quantity) = Quantity::parse(plain(value).trim()) {
         *value = quantity.round_up(scale).to_string().into();
     }
 }
 
-fn visit_struct(ty: Type, value: &mut Value) {
-    // A status stays as its controller wrote it.
-    let fields = || ty.fields().filter(|(name, _)| *name != "status");
-    for (name, field) in fields() {
-        let is_empty = match value.get(name) {
-            None => !field.default.is_null(),
-            Some(Value::Array(items)) => items.is_empty(),
-            Some(Value::Object(entries)) => entries.is_empty() && field.ty != field.ty.item(),
-            Some(it) => field.omits_zero && (it == "" || it == 0 || it == false),
-        };
-        if is_empty {
-            value.set(&format!("/{name}"), field.default.clone());
-        }
-    }
-    if ty.0 == "Volume" && value.fields("").count() == 1 {
-        value.set("/emptyDir", json!({}));
-    }
-    if ty.0 == "LimitRangeItem" {
-        limit_ranges::complete(value);
-    }
-    set_defaults(ty.0, value);
-    for (name, field) in fields() {
-        if let Some(child) = value.get_mut(name) {
-            visit(field.ty, child);
-        }
-    }
-}
-
-/// Adds what a pod gets, but a template does not.
-fn set_pod_defaults(pod: &mut Value) {
-    let uses_host_network = pod.spec().uses_host_network();
-    for list in CONTAINER_LISTS {
-        for container in items_mut(pod, &format!("/spec/{list}")) {
-            for (name, limit) in container.at("/resources").clone().fields("/limits") {
-                let request = format!("/resources/requests/{}", name.replace('/', "~1"));
-                container.set_default(&request, limit.clone());
-            }
-            for port in items_mut(container, "/ports").filter(|_| uses_host_network) {
-                port.set_default("/hostPort", port.at("/containerPort").clone());
-            }
-        }
-    }
-    add_default_tolerations(pod);
-    pod.set_default("/status/qosClass", qos_class(&pod["spec"]));
-}
-
-/// Adds the labels of a new pod that `matchLabelKeys` and `mismatchLabelKeys` name to their selectors.
-///
-/// Source: `mutatePodAffinity` and `mutateTopologySpreadConstraints` in `pkg/registry/core/pod`.
-pub(super) fn merge_label_keys(pod: &mut Value) {
-    const EXPRESSIONS: &str = "/labelSelector/matchExpressions";
-    let labels = pod.at(meta::LABELS).clone();
-    let merge = |term: &mut Value| {
-        let mut expressions = term.items(EXPRESSIONS).to_vec();
-        for (list, operator) in [("/matchLabelKeys", "In"), ("/mismatchLabelKeys", "NotIn")] {
-            expressions.extend(term.items(list).iter().filter_map(|key| {
-                let value = labels.get(key.text(""))?;
-                Some(json!({"key": key, "operator": operator, "values": [value]}))
-            }));
-        }
-        if term.at("/labelSelector").is_object() {
-            term.set(EXPRESSIONS, non_empty(expressions));
-        }
+/// Moves the `stringData` of a Secret into its `data`.
+fn encode_string_data(secret: &mut Value) {
+    let Some(texts) = secret["stringData"].as_object() else {
+        return;
     };
-    items_mut(pod, "/spec/topologySpreadConstraints").for_each(merge);
-    for affinity in ["podAffinity", "podAntiAffinity"] {
-        let terms =
-            |it| format!("/spec/affinity/{affinity}/{it}DuringSchedulingIgnoredDuringExecution");
-        items_mut(pod, &terms("required")).for_each(merge);
-        items_mut(pod, &terms("preferred"))
-            .filter_map(|it| it.get_mut("podAffinityTerm"))
-            .for_each(merge);
-    }
-}
-
-pub(super) fn qos_class(pod: &Value) -> &'static str {
-    let amounts = pod.all_containers().flat_map(|it| {
-        ["cpu", "memory"]
-            .map(|name| ["requests", "limits"].map(|field| &it["resources"][field][name]))
-    });
-    let amounts = Vec::from_iter(amounts);
-    if amounts.iter().flatten().all(|it| it.is_null()) {
-        "BestEffort"
-    } else if amounts
+    let encoded: Value = texts
         .iter()
-        .all(|[request, limit]| compare(request, limit) == Some(Ordering::Equal))
-    {
-        "Guaranteed"
-    } else {
-        "Burstable"
-    }
-}
-
-fn add_default_tolerations(pod: &mut Value) {
-    let mut tolerations = pod.spec().tolerations().to_vec();
-    for key in [Taint::NOT_READY, Taint::UNREACHABLE] {
-        if !tolerations.iter().any(|it| {
-            [key, ""].contains(&it.text("/key")) && ["NoExecute", ""].contains(&it.text("/effect"))
-        }) {
-            tolerations.push(json!({
-                "effect": "NoExecute",
-                "key": key,
-                "operator": "Exists",
-                "tolerationSeconds": 300,
-            }));
-        }
-    }
-    pod.set(pod::TOLERATIONS, tolerations);
-}
-
-/// Gives a new PVC without a class the newest default, as the `DefaultStorageClass` plugin does.
-pub(super) fn set_default_class(store: &Store, claim: &mut Value) {
-    let classes = store.list(Kind::CLASS).filter(|it| it.is_default_class());
-    let newest = classes.max_by_key(|it| (it.created_at(), it.resource_version()));
-    if claim.class_name().is_none() {
-        claim.set_default(claim::CLASS_NAME, newest.map(|it| &*it.key.name));
-    }
-}
-
-/// Labels the pods of a new Job with its name and its UID, and selects them.
-pub(crate) fn generate_selector(job: &mut Value, name: &str, uid: &str) {
-    const LABELS: &str = "/spec/template/metadata/labels";
-    let shares_labels = job.at(meta::LABELS) == job.at(LABELS);
-    for prefix in ["", "batch.kubernetes.io~1"] {
-        job.set(&format!("{LABELS}/{prefix}job-name"), name);
-        job.set(&format!("{LABELS}/{prefix}controller-uid"), uid);
-    }
-    job.set(
-        "/spec/selector/matchLabels/batch.kubernetes.io~1controller-uid",
-        uid,
-    );
-    if shares_labels {
-        job.set(meta::LABELS, job.at(LABELS).clone());
-    }
-}
-
-/// Keeps what was allocated to a Service, and drops what only its old type could have.
-///
-/// Source: `patchAllocatedValues` and `dropTypeDependentFields` in `pkg/registry/core/service`.
-pub(super) fn carry_over_service(old: &Value, new: &mut Value) {
-    let kind = new.service_type().to_owned();
-    let (has_address, has_node_ports) = (
-        kind != "ExternalName",
-        kind == "NodePort" || kind == "LoadBalancer",
-    );
-    let carry = |old: &Value, new: &mut Value, field, is_needed| {
-        if is_needed && [Value::Null, json!(""), json!(0), json!([])].contains(new.at(field)) {
-            new.set(field, old.at(field).clone());
-        } else if !is_needed && new.at(field) == old.at(field) {
-            new.set(field, Value::Null);
-        }
-    };
-    for field in [
-        service::CLUSTER_IP,
-        service::CLUSTER_IPS,
-        "/spec/ipFamilies",
-        "/spec/ipFamilyPolicy",
-    ] {
-        carry(old, new, field, has_address);
-    }
-    carry(
-        old,
-        new,
-        "/spec/allocateLoadBalancerNodePorts",
-        kind == "LoadBalancer",
-    );
-    let has_health_port = new.needs_health_port();
-    carry(old, new, service::HEALTH_PORT, has_health_port);
-    if !has_node_ports && (!has_address || new.items("/spec/externalIPs").is_empty()) {
-        carry(old, new, service::TRAFFIC_POLICY, false);
-    }
-    for port in items_mut(new, service::PORTS) {
-        let is_same = |it: &&Value| it.text("/name") == port.text("/name");
-        if let Some(old) = old.service_ports().iter().find(is_same) {
-            carry(old, port, "/nodePort", has_node_ports);
-        }
-    }
+        .map(|(key, text)| (key.clone(), STANDARD.encode(text.text(""))))
+        .collect();
+    json_patch::merge(secret, &json!({"data": encoded, "stringData": null}));
 }

@@ -1,6 +1,8 @@
 //! What objects count against a ResourceQuota, and the admission plugin that enforces it.
 //!
 //! Source: Kubernetes v1.34 `pkg/quota/v1/evaluator/core` and `plugin/resourcequota`.
+//!
+//! Not modeled: `scopeSelector`, and the delay before a new quota has a status and takes effect.
 
 use crate::error::Result;
 use crate::json::JsonExt;
@@ -11,97 +13,24 @@ use crate::typos::real_names;
 use serde_json::{Value, json};
 use tsunagu_manifests::pod::PodConstraints;
 use tsunagu_model::cluster::ResourceList;
+use tsunagu_model::time::Millis;
 
+const HARD: &str = "/spec/hard";
+/// What stands between the name of a StorageClass and a resource that is limited for it alone.
 const PER_CLASS: &str = ".storageclass.storage.k8s.io/";
-
-/// Returns the name under which [`usage`] lists a resource of a quota.
-fn long_name(name: &str) -> String {
-    match name {
-        "cpu" | "memory" | "ephemeral-storage" => format!("requests.{name}"),
-        "configmaps" | "resourcequotas" | "secrets" | "services" => format!("count/{name}"),
-        _ => name.into(),
-    }
-}
-
-/// Returns whether Kubernetes measures a resource. It ignores any other in a quota.
-fn is_measured(name: &str) -> bool {
-    match (name.strip_prefix("count/"), name.split_once(PER_CLASS)) {
-        (Some(plural), _) => match Kind::parse(plural) {
-            Ok(kind) => kind.is_namespaced() && kind.plural() == plural,
-            Err(_) => real_names("types").any(|it| plural.split('.').next() == Some(it)),
-        },
-        (_, Some((_, name))) => ["persistentvolumeclaims", "requests.storage"].contains(&name),
-        _ => !name.contains('/') || name.starts_with("requests."),
-    }
-}
-
-/// Returns what an object uses of a quota, or `None` if it is outside the quota's scopes.
-fn usage(store: &Store, quota: &Object, object: &Object) -> Option<ResourceList> {
-    const ONE: u64 = ResourceList::UNIT;
-    let (kind, scopes) = (object.key.kind, quota.items("/spec/scopes"));
-    let mut amounts = ResourceList::from_iter([(format!("count/{}", kind.plural()), ONE)]);
-    match kind {
-        Kind::POD => {
-            let PodConstraints {
-                resources,
-                has_deadline,
-                priority_class,
-                ..
-            } = PodConstraints::from_json(object, "");
-            let pod = resources.quota_usage(has_deadline, priority_class.as_deref());
-            if !scopes
-                .iter()
-                .all(|scope| pod.scopes.iter().any(|it| *scope == *it.key))
-            {
-                return None;
-            }
-            let is_overdue = object.is_terminating() && object.quota_deadline() <= store.now;
-            if !object.is_finished() && !is_overdue {
-                amounts = pod.amounts;
-            }
-        }
-        _ if !scopes.is_empty() => return None,
-        Kind::CLAIM => {
-            let size = milli_value(object.requested_storage())?;
-            let class = object.class_name().unwrap_or_default();
-            for (name, amount) in [("persistentvolumeclaims", ONE), ("requests.storage", size)] {
-                amounts.set(name, amount);
-                amounts.set(&[class, PER_CLASS, name].concat(), amount);
-            }
-        }
-        Kind::SERVICE => {
-            let is_balanced = object.at("/spec/type") == "LoadBalancer";
-            amounts.set("services.loadbalancers", u64::from(is_balanced) * ONE);
-            if is_balanced || object.at("/spec/type") == "NodePort" {
-                amounts.set(
-                    "services.nodeports",
-                    object.service_ports().len() as u64 * ONE,
-                );
-            }
-        }
-        _ => {}
-    }
-    Some(amounts)
-}
-
-/// Returns what all objects of these kinds use of a quota.
-fn total(store: &Store, quota: &Object, kinds: impl IntoIterator<Item = Kind>) -> ResourceList {
-    let objects = kinds
-        .into_iter()
-        .flat_map(|it| store.list_in(it, &quota.key.namespace));
-    let mut total = ResourceList::default();
-    for amounts in objects.filter_map(|it| usage(store, quota, it)) {
-        total.add(&amounts);
-    }
-    total
-}
+// The resources that a PVC uses, both in all and for its class.
+const CLAIM_COUNT: &str = "persistentvolumeclaims";
+const CLAIM_SIZE: &str = "requests.storage";
+/// The amount that one object is in a [`ResourceList`].
+const ONE: u64 = ResourceList::UNIT;
 
 /// Returns the current status of a ResourceQuota.
 pub(crate) fn quota_status(store: &Store, quota: &Object) -> Value {
-    let total = total(store, quota, Kind::all().filter(|it| *it != Kind::EVENT));
-    let mut status = json!({"hard": quota.at("/spec/hard")});
-    for (name, _) in quota.fields("/spec/hard").filter(|it| is_measured(it.0)) {
-        status["used"][name] = format_resource(total.amount(&long_name(name))).into();
+    let kinds = Kind::all().filter(|kind| *kind != Kind::EVENT);
+    let used = total_usage(store, quota, kinds);
+    let mut status = json!({"hard": quota.at(HARD)});
+    for (name, _) in measured_limits(quota) {
+        status["used"][name] = format_resource(used.amount(&long_name(name))).into();
     }
     status
 }
@@ -110,36 +39,18 @@ pub(crate) fn quota_status(store: &Store, quota: &Object) -> Value {
 pub(super) fn check(store: &Store, object: &Object, old: Option<&Object>) -> Result {
     let key = &object.key;
     for quota in store.list_in(Kind::QUOTA, &key.namespace) {
-        let Some(mut requested) = usage(store, quota, object) else {
+        let Some(mut requested) = usage(quota, object, store.now) else {
             continue;
         };
         if key.kind == Kind::POD {
             check_specified(quota, object)?;
         }
-        requested.subtract(
-            &old.and_then(|it| usage(store, quota, it))
-                .unwrap_or_default(),
-        );
-        let used = total(store, quota, [key.kind]);
-        let mut exceeded = Vec::new();
-        for (name, hard) in quota.fields("/spec/hard").filter(|it| is_measured(it.0)) {
-            let [requested, used] = [&requested, &used].map(|it| it.amount(&long_name(name)));
-            if milli_value(hard).is_some_and(|hard| requested > hard.saturating_sub(used)) {
-                let amounts = [
-                    &format_resource(requested),
-                    &format_resource(used),
-                    hard.text(""),
-                ];
-                exceeded.push(amounts.map(|it| format!("{name}={it}")));
-            }
-        }
-        if !exceeded.is_empty() {
-            let [requested, used, limited] = [0, 1, 2]
-                .map(|index| Vec::from_iter(exceeded.iter().map(|it| &*it[index])).join(","));
-            return Err(key.forbidden(format!(
-                "exceeded quota: {}, requested: {requested}, used: {used}, limited: {limited}",
-                quota.key.name
-            )));
+
+        let before = old.and_then(|old| usage(quota, old, store.now));
+        requested.subtract(&before.unwrap_or_default());
+        let used = total_usage(store, quota, [key.kind]);
+        if let Some(reason) = describe_excess(quota, &requested, &used) {
+            return Err(key.forbidden(reason));
         }
     }
     Ok(())
@@ -148,22 +59,169 @@ pub(super) fn check(store: &Store, object: &Object, old: Option<&Object>) -> Res
 /// Fails if a container omits an amount of CPU or memory that a quota restricts.
 fn check_specified(quota: &Object, pod: &Object) -> Result {
     let mut missing = Vec::new();
-    for (name, _) in quota.fields("/spec/hard") {
-        if let Some((list, resource @ ("cpu" | "memory"))) = long_name(name).split_once('.') {
-            let lacking = pod
-                .pod_spec()
-                .all_containers()
-                .filter(|it| it["resources"][list][resource].is_null());
-            let mut names = Vec::from_iter(lacking.map(|it| it.text("/name")));
-            names.sort_unstable();
-            missing.extend((!names.is_empty()).then(|| format!("{name} for: {}", names.join(","))));
+    for (name, _) in quota.fields(HARD) {
+        let long_name = long_name(name);
+        let Some((list, resource @ ("cpu" | "memory"))) = long_name.split_once('.') else {
+            continue;
+        };
+        let mut lacking: Vec<&str> = pod
+            .pod_spec()
+            .all_containers()
+            .filter(|container| container["resources"][list][resource].is_null())
+            .map(|container| container.text("/name"))
+            .collect();
+        lacking.sort_unstable();
+        if !lacking.is_empty() {
+            missing.push(format!("{name} for: {}", lacking.join(",")));
         }
     }
+
     if missing.is_empty() {
         return Ok(());
     }
-    let (name, missing) = (&quota.key.name, missing.join("; "));
-    Err(pod
-        .key
-        .forbidden(format!("failed quota: {name}: must specify {missing}")))
+    Err(pod.key.forbidden(format!(
+        "failed quota: {}: must specify {}",
+        quota.key.name,
+        missing.join("; ")
+    )))
+}
+
+/// Returns the API server's reason if more is `requested` than a quota has left, or else `None`.
+fn describe_excess(
+    quota: &Object,
+    requested: &ResourceList,
+    used: &ResourceList,
+) -> Option<String> {
+    let mut requests = Vec::new();
+    let mut uses = Vec::new();
+    let mut limits = Vec::new();
+    for (name, hard) in measured_limits(quota) {
+        let resource = long_name(name);
+        let requested = requested.amount(&resource);
+        let used = used.amount(&resource);
+        if milli_value(hard).is_some_and(|hard| requested > hard.saturating_sub(used)) {
+            requests.push(format!("{name}={}", format_resource(requested)));
+            uses.push(format!("{name}={}", format_resource(used)));
+            limits.push(format!("{name}={}", hard.text("")));
+        }
+    }
+
+    if limits.is_empty() {
+        return None;
+    }
+    Some(format!(
+        "exceeded quota: {}, requested: {}, used: {}, limited: {}",
+        quota.key.name,
+        requests.join(","),
+        uses.join(","),
+        limits.join(",")
+    ))
+}
+
+/// Returns what all objects of these kinds use of a quota.
+fn total_usage(
+    store: &Store,
+    quota: &Object,
+    kinds: impl IntoIterator<Item = Kind>,
+) -> ResourceList {
+    let mut total = ResourceList::default();
+    for kind in kinds {
+        for object in store.list_in(kind, &quota.key.namespace) {
+            if let Some(amounts) = usage(quota, object, store.now) {
+                total.add(&amounts);
+            }
+        }
+    }
+    total
+}
+
+/// Returns what an object uses of a quota, or `None` if the quota does not apply to it.
+fn usage(quota: &Object, object: &Object, now: Millis) -> Option<ResourceList> {
+    let scopes = quota.items("/spec/scopes");
+    match object.key.kind {
+        Kind::POD => pod_usage(object, scopes, now),
+        // Only a pod can be in a scope.
+        _ if !scopes.is_empty() => None,
+        Kind::CLAIM => claim_usage(object),
+        Kind::SERVICE => Some(service_usage(object)),
+        kind => Some(one_object(kind)),
+    }
+}
+
+/// Returns what any object uses, such as 1 of `count/deployments.apps`.
+fn one_object(kind: Kind) -> ResourceList {
+    let mut amounts = ResourceList::default();
+    amounts.set(&format!("count/{}", kind.plural()), ONE);
+    amounts
+}
+
+/// Returns `None` unless a pod is in all `scopes`. One that has finished, or should be gone by now,
+/// counts only as an object.
+fn pod_usage(pod: &Object, scopes: &[Value], now: Millis) -> Option<ResourceList> {
+    let constraints = PodConstraints::from_json(pod, "");
+    let priority_class = constraints.priority_class.as_deref();
+    let usage = constraints
+        .resources
+        .quota_usage(constraints.has_deadline, priority_class);
+    let is_in = |scope: &Value| usage.scopes.iter().any(|own| *scope == *own.key);
+    if !scopes.iter().all(is_in) {
+        return None;
+    }
+
+    let is_overdue = pod.is_terminating() && pod.quota_deadline() <= now;
+    if pod.is_finished() || is_overdue {
+        Some(one_object(Kind::POD))
+    } else {
+        Some(usage.amounts)
+    }
+}
+
+/// Returns `None` for a PVC without a size.
+fn claim_usage(claim: &Object) -> Option<ResourceList> {
+    let size = milli_value(claim.requested_storage())?;
+    let class = claim.class_name().unwrap_or_default();
+    let mut amounts = one_object(Kind::CLAIM);
+    for (name, amount) in [(CLAIM_COUNT, ONE), (CLAIM_SIZE, size)] {
+        amounts.set(name, amount);
+        amounts.set(&[class, PER_CLASS, name].concat(), amount);
+    }
+    Some(amounts)
+}
+
+fn service_usage(service: &Object) -> ResourceList {
+    let is_balanced = service.service_type() == "LoadBalancer";
+    let mut amounts = one_object(Kind::SERVICE);
+    amounts.set("services.loadbalancers", u64::from(is_balanced) * ONE);
+    if is_balanced || service.service_type() == "NodePort" {
+        let ports = service.service_ports().len() as u64;
+        amounts.set("services.nodeports", ports * ONE);
+    }
+    amounts
+}
+
+/// Returns the limits of a quota by resource, without those that Kubernetes ignores.
+fn measured_limits(quota: &Object) -> impl Iterator<Item = (&String, &Value)> {
+    quota.fields(HARD).filter(|(name, _)| is_measured(name))
+}
+
+fn is_measured(resource: &str) -> bool {
+    if let Some(plural) = resource.strip_prefix("count/") {
+        match Kind::parse(plural) {
+            Ok(kind) => kind.is_namespaced() && kind.plural() == plural,
+            Err(_) => real_names("types").any(|real| plural.split('.').next() == Some(real)),
+        }
+    } else if let Some((_, per_class)) = resource.split_once(PER_CLASS) {
+        [CLAIM_COUNT, CLAIM_SIZE].contains(&per_class)
+    } else {
+        !resource.contains('/') || resource.starts_with("requests.")
+    }
+}
+
+/// Returns the name under which [`usage`] lists a resource of a quota.
+fn long_name(resource: &str) -> String {
+    match resource {
+        "cpu" | "memory" | "ephemeral-storage" => format!("requests.{resource}"),
+        "configmaps" | "resourcequotas" | "secrets" | "services" => format!("count/{resource}"),
+        _ => resource.into(),
+    }
 }

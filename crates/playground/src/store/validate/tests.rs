@@ -4,6 +4,7 @@ use super::rules::{Action, RULES};
 use crate::store::Kind;
 use crate::store::schema::{STRUCTS, Shape, Type};
 use regex_lite::Regex;
+use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
@@ -11,22 +12,28 @@ use std::path::Path;
 /// Returns the types to which a path leads. `*` and `{placeholder}` stand for any step.
 fn resolve(root: Type, path: &str, separators: &str) -> Vec<Type> {
     let steps = path
-        .split(|it| separators.contains(it))
-        .filter(|it| !it.is_empty());
-    steps.fold(vec![root], |types, step| {
-        let is_any = step.contains(['*', '{']);
-        let children = |ty: Type| match ty.shape() {
-            Shape::List(item) if is_any || step.parse::<u8>().is_ok() => vec![item],
-            Shape::Map(item) => vec![item],
-            _ if ty.0 == "Object" => vec![ty],
-            _ => ty
-                .fields()
-                .filter(|it| is_any || it.0 == step)
-                .map(|it| it.1.ty)
-                .collect(),
-        };
-        types.into_iter().flat_map(children).collect()
-    })
+        .split(|character| separators.contains(character))
+        .filter(|step| !step.is_empty());
+    let mut types = vec![root];
+    for step in steps {
+        types = types.iter().flat_map(|ty| children(*ty, step)).collect();
+    }
+    types
+}
+
+/// Returns the types to which one step leads.
+fn children(ty: Type, step: &str) -> Vec<Type> {
+    let is_any = step.contains(['*', '{']);
+    match ty.shape() {
+        Shape::List(item) if is_any || step.parse::<u8>().is_ok() => vec![item],
+        Shape::Map(entry) => vec![entry],
+        _ if ty.0 == "Object" => vec![ty],
+        _ => ty
+            .fields()
+            .filter(|(name, _)| is_any || *name == step)
+            .map(|(_, field)| field.ty)
+            .collect(),
+    }
 }
 
 /// The types that a variable of each name can hold. One with another name can hold any.
@@ -70,7 +77,7 @@ fn lookups(code: &str) -> Vec<[&str; 2]> {
     let mut found = Vec::new();
     for pattern in patterns {
         let pattern = Regex::new(pattern).expect("it is valid");
-        found.extend(pattern.captures_iter(code).map(|it| it.extract().1));
+        found.extend(pattern.captures_iter(code).map(|groups| groups.extract().1));
     }
     found
 }
@@ -81,22 +88,26 @@ fn unknown_lookups(code: &str) -> BTreeSet<String> {
         let has_path = |ty| !resolve(ty, path.trim_start_matches("/0"), "/[]\"").is_empty();
         types_of(variable).into_iter().any(has_path)
     };
-    let unknown = lookups(code).into_iter().filter(|it| !is_known(it));
+    let unknown = lookups(code).into_iter().filter(|lookup| !is_known(lookup));
     unknown.map(|lookup| lookup.concat()).collect()
 }
 
+/// Returns the Rust code in a file or a directory, without the tests.
 fn read_code(path: &Path) -> String {
-    match fs::read_dir(path) {
-        Ok(entries) => entries.flatten().map(|it| read_code(&it.path())).collect(),
-        _ if path.extension() != Some("rs".as_ref()) || path.ends_with("tests.rs") => String::new(),
-        _ => fs::read_to_string(path).expect("it is text"),
+    if let Ok(entries) = fs::read_dir(path) {
+        let paths = entries.flatten().map(|entry| entry.path());
+        paths.map(|path| read_code(&path)).collect()
+    } else if path.extension() == Some("rs".as_ref()) && !path.ends_with("tests.rs") {
+        fs::read_to_string(path).expect("it is text")
+    } else {
+        String::new()
     }
 }
 
 #[test]
 fn a_misspelled_field_or_one_of_another_kind_is_unknown() {
     for (code, expected) in [
-        (r#"it.text("/nmae"); it.text("/name")"#, "it/nmae"),
+        (r#"any.text("/nmae"); any.text("/name")"#, "any/nmae"),
         (
             r#"["/spec/replicas", "/spec/replica", "/tmp"]"#,
             "/spec/replica",
@@ -153,23 +164,19 @@ fn the_fields_in_kinds_yaml_exist() {
     let field = Regex::new(r"\.(metadata|spec|status)[.\w]*").expect("it is valid");
     for kind in Kind::all() {
         let info = kind.info();
-        let pointers = info
-            .updates
-            .keys()
-            .chain(&info.pod_spec)
-            .map(|it| (&**it, "/"));
-        let columns = info
-            .columns
-            .iter()
-            .chain(&info.wide)
-            .flat_map(|it| field.find_iter(it));
-        let paths = pointers.chain(columns.map(|it| (it.as_str(), ".")));
-        for (path, separator) in paths.chain([("/metadata", "/")]) {
-            assert_ne!(
-                resolve(kind.schema(), path, separator),
-                [],
-                "{kind:?} {path}"
-            );
+        let assert_exists = |path: &str, separator| {
+            let types = resolve(kind.schema(), path, separator);
+            assert_ne!(types, [], "{kind:?} {path}");
+        };
+
+        assert_exists("/metadata", "/");
+        for pointer in info.updates.keys().chain(&info.pod_spec) {
+            assert_exists(pointer, "/");
+        }
+        for column in info.columns.iter().chain(&info.wide) {
+            for path in field.find_iter(column) {
+                assert_exists(path.as_str(), ".");
+            }
         }
     }
 }
@@ -177,32 +184,35 @@ fn the_fields_in_kinds_yaml_exist() {
 /// Checks a section of `rules.txt` for a value of this type, and adds it and its groups to `used`.
 fn check_section(section: &'static str, ty: Type, used: &mut Vec<&str>) {
     used.push(section);
-    for rule in &RULES[section] {
-        let find = |path: &str| {
-            let types = resolve(
-                ty,
-                &path.replace("[key]", "[*]").replace("(key)", "[*]"),
-                ".?[]()",
-            );
-            *types
-                .first()
-                .unwrap_or_else(|| panic!("{section} has no {path}"))
-        };
-        for path in rule.conditions.iter().flat_map(|it| &it.fields) {
-            find(path);
+    let type_at = |path: &str| {
+        let pattern = path.replace("[key]", "[*]").replace("(key)", "[*]");
+        match resolve(ty, &pattern, ".?[]()").first() {
+            Some(found) => *found,
+            None => panic!("{section} has no {path}"),
         }
-        for ty in rule.fields.iter().map(|it| find(it)) {
+    };
+
+    for rule in &RULES[section] {
+        for path in rule
+            .conditions
+            .iter()
+            .flat_map(|condition| &condition.fields)
+        {
+            type_at(path);
+        }
+        for path in &rule.fields {
+            let field_type = type_at(path);
             match rule.action {
-                Action::Use(group) => check_section(group, ty, used),
-                Action::Default(it) | Action::Set(it)
-                    if it.parse::<serde_json::Value>().is_err() =>
+                Action::Use(group) => check_section(group, field_type, used),
+                Action::Default(operand) | Action::Set(operand)
+                    if operand.parse::<Value>().is_err() =>
                 {
-                    _ = find(it)
+                    type_at(operand);
                 }
-                Action::Report(it) => assert!(
-                    it.starts_with("invalid ") || it.starts_with(char::is_uppercase),
-                    "{it}"
-                ),
+                // Anything else is a misspelled action.
+                Action::Report(reason) => {
+                    assert!(reason.starts_with(char::is_uppercase), "{reason}");
+                }
                 _ => {}
             }
         }
@@ -213,8 +223,8 @@ fn check_section(section: &'static str, ty: Type, used: &mut Vec<&str>) {
 fn the_fields_in_the_rules_exist_and_every_group_is_used() {
     let mut used = Vec::new();
     let groups = [("object", "Pod"), ("claim", "PersistentVolumeClaimSpec")];
-    for (section, ty) in STRUCTS.keys().map(|it| (*it, *it)).chain(groups) {
+    for (section, ty) in STRUCTS.keys().map(|name| (*name, *name)).chain(groups) {
         check_section(section, Type(ty), &mut used);
     }
-    assert_eq!(RULES.keys().find(|it| !used.contains(it)), None);
+    assert_eq!(RULES.keys().find(|section| !used.contains(section)), None);
 }
