@@ -1,4 +1,11 @@
-//! The kinds of objects, which `kinds.yaml` describes.
+//! The kinds of objects, which `kinds.yaml` describes. They stand for the API server's discovery.
+//!
+//! Not modeled: kinds that a user defines, and more than one version of a kind.
+
+mod key;
+
+pub(crate) use key::Key;
+pub(super) use key::dotted;
 
 use super::schema::Type;
 use crate::error::{Error, Result};
@@ -6,8 +13,6 @@ use crate::typos::real_names;
 use crate::yaml::built_in;
 use serde::Deserialize;
 use std::collections::BTreeMap;
-use std::fmt::{self, Display};
-use std::rc::Rc;
 use std::sync::LazyLock;
 use tsunagu_manifests::kind::ApiKind;
 
@@ -48,10 +53,11 @@ pub(crate) enum Verb {
 pub(crate) enum Update {
     Allowed,
     NotSimulated,
+    /// The API server rejects it with `field is immutable`.
     Immutable,
-    /// The API server rejects it with this message, in which `{}` is the new value.
+    /// The API server rejects it with this `PATH: REASON`, in which `{}` is the new value.
     Forbidden(String),
-    /// Likewise if the field is set.
+    /// It is [`Update::Forbidden`] if the field had a value, and allowed otherwise.
     ForbiddenOnceSet(String),
 }
 
@@ -98,6 +104,7 @@ impl Kind {
 }
 
 impl Kind {
+    /// Returns every kind, sorted by name, whether or not a cluster serves it.
     pub(crate) fn all() -> impl Iterator<Item = Kind> {
         KINDS.keys().map(|name| Kind(name))
     }
@@ -107,47 +114,53 @@ impl Kind {
         KINDS.get_key_value(name).map(|(name, _)| Kind(name))
     }
 
-    /// Parses a name such as `deploy`, `Deployment` or `deployments.apps`.
+    /// Parses a name such as `deploy`, `Deployment` or `deployments.apps`. Any other kind of a real
+    /// cluster is not simulated, and the rest are kubectl's error, with a suggestion.
     pub(crate) fn parse(text: &str) -> Result<Kind> {
         let lowercase = text.to_lowercase();
         let (name, group) = lowercase.split_once('.').unwrap_or((&lowercase, ""));
-        let is_match = |kind: &Kind| {
-            (kind.0.eq_ignore_ascii_case(name) || kind.info().names.iter().any(|it| it == name))
-                && kind
-                    .group()
-                    .starts_with(group.trim_start_matches("v1").trim_start_matches('.'))
-        };
-        Kind::all().find(is_match).ok_or_else(|| {
-            if real_names("types").any(|it| it.eq_ignore_ascii_case(name))
-                || group == "events.k8s.io"
-            {
-                let known = ApiKind::from_name(name).map_or(text, |it| it.name);
-                return Error::not_simulated(format!("resource type {known}"));
-            }
-            let names = Kind::all().flat_map(|it| &it.info().names).map(|it| &**it);
-            let names = names
-                .chain(Kind::all().map(Kind::name))
-                .chain(real_names("types"));
-            Error::client(format!(
-                "the server doesn't have a resource type \"{name}\""
-            ))
-            .suggest(name, names)
-        })
+        if let Some(kind) = Kind::all().find(|kind| kind.is_called(name, group)) {
+            return Ok(kind);
+        }
+
+        let is_real = real_names("types").any(|real| real.eq_ignore_ascii_case(name));
+        if is_real || group == "events.k8s.io" {
+            let subject = ApiKind::from_name(name).map_or(text, |kind| kind.name);
+            return Err(Error::not_simulated(format!("resource type {subject}")));
+        }
+
+        let candidates = Kind::all()
+            .flat_map(|kind| &kind.info().names)
+            .map(String::as_str)
+            .chain(Kind::all().map(Kind::name))
+            .chain(real_names("types"));
+        let message = format!("the server doesn't have a resource type \"{name}\"");
+        Err(Error::client(message).suggest(name, candidates))
     }
 
-    /// Rejects the `kind` of a manifest that [`Kind::new`] does not know. `error` adds the place. A
-    /// group that the cluster lacks can have any kind.
-    pub(crate) fn unknown(name: &str, version: &str, error: impl Fn(&str) -> Error) -> Error {
-        let real = real_names("types").filter(|it| it.starts_with(char::is_uppercase));
-        let is_served = Kind::all().any(|it| it.info().api_version == version);
-        if !is_served || name.ends_with("List") || real.clone().any(|it| it == name) {
+    /// Returns whether a lowercase name stands for this kind. `group` may be empty or cut short,
+    /// and may start with the version, as in `v1.apps`.
+    fn is_called(self, name: &str, group: &str) -> bool {
+        let has_name =
+            self.0.eq_ignore_ascii_case(name) || self.info().names.iter().any(|own| own == name);
+        let group = group.trim_start_matches("v1").trim_start_matches('.');
+        has_name && self.group().starts_with(group)
+    }
+
+    /// Rejects the `kind` of a manifest that [`Kind::new`] does not know. `locate` turns a reason
+    /// into an error with the place in the file.
+    pub(crate) fn unknown(name: &str, version: &str, locate: impl Fn(&str) -> Error) -> Error {
+        let real_kinds = real_names("types").filter(|real| real.starts_with(char::is_uppercase));
+        // A group that the cluster lacks can have any kind.
+        let is_served = Kind::all().any(|kind| kind.info().api_version == version);
+        if !is_served || name.ends_with("List") || real_kinds.clone().any(|real| real == name) {
             return Error::not_simulated(format!("kind: {name}"));
         }
-        let meant = Kind::parse(name).map_or(name, |it| it.0).to_lowercase();
-        error(&format!(
-            "no matches for kind \"{name}\" in version \"{version}\""
-        ))
-        .suggest(&meant, Kind::all().map(Kind::name).chain(real))
+
+        let meant = Kind::parse(name).map_or(name, |kind| kind.0).to_lowercase();
+        let candidates = Kind::all().map(Kind::name).chain(real_kinds);
+        let reason = format!("no matches for kind \"{name}\" in version \"{version}\"");
+        locate(&reason).suggest(&meant, candidates)
     }
 
     pub(crate) fn name(self) -> &'static str {
@@ -162,6 +175,7 @@ impl Kind {
         Type(self.0)
     }
 
+    /// Returns an API group such as `apps`, or `""` for the core group.
     fn group(self) -> &'static str {
         self.info()
             .api_version
@@ -200,15 +214,12 @@ impl Kind {
 
     /// Fails unless the request is simulated for this kind.
     pub(crate) fn require(self, verb: Verb) -> Result {
-        if self
-            .info()
-            .verbs
-            .as_ref()
-            .is_none_or(|it| it.contains(&verb))
-        {
-            return Ok(());
+        match &self.info().verbs {
+            Some(verbs) if !verbs.contains(&verb) => {
+                Err(Error::not_simulated(format!("{verb} {}", self.0)))
+            }
+            _ => Ok(()),
         }
-        Err(Error::not_simulated(format!("{verb} {}", self.0)))
     }
 
     /// Returns the key of an object. A cluster-scoped kind ignores `namespace`.
@@ -219,65 +230,4 @@ impl Kind {
             name: name.into(),
         }
     }
-}
-
-/// The identity of an object. It is displayed as `deployment.apps/web`.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Key {
-    pub(crate) kind: Kind,
-    /// Empty for a cluster-scoped object.
-    pub(crate) namespace: Rc<str>,
-    pub(crate) name: Rc<str>,
-}
-
-impl Display for Key {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}/{}", self.kind.singular(), self.name)
-    }
-}
-
-impl Key {
-    /// Returns a text that no other key has.
-    pub(crate) fn path(&self) -> String {
-        format!("{}/{}/{}", self.kind.0, self.namespace, self.name)
-    }
-
-    /// Returns the key of another object in the same namespace.
-    pub(crate) fn sibling(&self, kind: Kind, name: &str) -> Key {
-        kind.key(&self.namespace, name)
-    }
-
-    /// Creates an error of the API server about this object.
-    pub(crate) fn error(&self, reason: &str, message: impl Display) -> Error {
-        let Key { kind, name, .. } = self;
-        Error::server(reason, format!("{} \"{name}\" {message}", kind.plural()))
-    }
-
-    pub(crate) fn forbidden(&self, reason: impl Display) -> Error {
-        self.error("Forbidden", format!("is forbidden: {reason}"))
-    }
-
-    pub(crate) fn not_found(&self) -> Error {
-        self.error("NotFound", "not found")
-    }
-
-    pub(crate) fn invalid(&self, reason: impl Display) -> Error {
-        Error::Failed(format!(
-            "The {} \"{}\" is invalid: {reason}",
-            self.kind.0, self.name
-        ))
-    }
-
-    /// Rejects a field, given as a JSON pointer or a dotted path.
-    pub(crate) fn not_simulated(&self, field: &str) -> Error {
-        Error::not_simulated_in(&dotted(field), self)
-    }
-}
-
-/// Converts a JSON pointer to the form of kubectl's messages.
-pub(super) fn dotted(pointer: &str) -> String {
-    pointer
-        .trim_start_matches('/')
-        .replace('/', ".")
-        .replace("~1", "/")
 }

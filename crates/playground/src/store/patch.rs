@@ -1,6 +1,9 @@
 //! Patches, and the three-way merge of `kubectl apply`.
 //!
 //! Source: apimachinery `pkg/util/strategicpatch`, and `evanphx/json-patch` v4.
+//!
+//! Not modeled, and refused: negative indices, `$setElementOrder`, a directive where it has no
+//! documented meaning, and changes to a list in which two items have the same key.
 
 use super::Object;
 use super::schema::{Field, Type};
@@ -8,9 +11,14 @@ use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::objects::meta;
 use json_patch::{AddOperation, PatchOperation, ReplaceOperation};
-use serde_json::Value;
+use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 use tsunagu_i18n::localized;
+
+/// The directive that says `replace` or `delete` instead of merging.
+const DIRECTIVE: &str = "$patch";
+/// The directive that lists the only fields that a mapping keeps.
+const RETAIN_KEYS: &str = "$retainKeys";
 
 /// Merges a manifest into an object, and removes what only the previous manifest had.
 pub(crate) fn apply(live: &Object, manifest: &Value) -> Result<Value> {
@@ -18,21 +26,22 @@ pub(crate) fn apply(live: &Object, manifest: &Value) -> Result<Value> {
     merge(&root(live), live, Some(&last_applied), manifest)
 }
 
-/// Applies a strategic merge patch.
+/// Returns the manifest of an object after a strategic merge patch.
 pub(crate) fn strategic(live: &Object, patch: &Value) -> Result<Value> {
     merge(&root(live), live, None, patch)
 }
 
 /// Applies a JSON patch. Unlike in RFC 6902, `replace` can add a field, and a missing one is null.
-pub(crate) fn json(manifest: &mut Value, steps: Vec<PatchOperation>) -> Result {
-    for step in steps {
-        let mut names = step.path().as_str().split('/');
-        if names.any(|it| it.parse::<i64>().is_ok_and(i64::is_negative)) {
-            return Err(Error::not_simulated(step));
+pub(crate) fn json(manifest: &mut Value, operations: Vec<PatchOperation>) -> Result {
+    for operation in operations {
+        let mut steps = operation.path().as_str().split('/');
+        if steps.any(|step| step.parse::<i64>().is_ok_and(i64::is_negative)) {
+            return Err(Error::not_simulated(operation));
         }
-        let parent = step.path().parent();
-        let is_field = parent.is_some_and(|it| manifest.at(it.as_str()).is_object());
-        let step = match step {
+
+        let parent = operation.path().parent();
+        let is_field = parent.is_some_and(|parent| manifest.at(parent.as_str()).is_object());
+        let operation = match operation {
             PatchOperation::Replace(ReplaceOperation { path, value }) if is_field => {
                 PatchOperation::Add(AddOperation { path, value })
             }
@@ -41,9 +50,10 @@ pub(crate) fn json(manifest: &mut Value, steps: Vec<PatchOperation>) -> Result {
             {
                 continue;
             }
-            step => step,
+            other => other,
         };
-        json_patch::patch(manifest, &[step]).map_err(|_| {
+
+        json_patch::patch(manifest, &[operation]).map_err(|_| {
             let reason = "the server rejected our request due to an error in our request";
             Error::Failed(format!("The request is invalid: {reason}"))
         })?;
@@ -54,17 +64,19 @@ pub(crate) fn json(manifest: &mut Value, steps: Vec<PatchOperation>) -> Result {
 /// Returns the strategy for a whole object. A custom resource has none.
 fn root(object: &Object) -> Field {
     let kind = object.key.kind;
+    let ty = if kind.info().is_custom {
+        Type::default()
+    } else {
+        kind.schema()
+    };
     Field {
-        ty: if kind.info().is_custom {
-            Type::default()
-        } else {
-            kind.schema()
-        },
+        ty,
         ..Field::default()
     }
 }
 
-/// Merges a field, or one of its items. Only `kubectl apply` has a `last_applied`.
+/// Merges a field, or one of its items, and returns null if it is to be removed. Only
+/// `kubectl apply` has a `last_applied`.
 fn merge(
     field: &Field,
     live: &Value,
@@ -78,13 +90,13 @@ fn merge(
         (Value::Array(_), Some(key)) if live.is_array() => {
             merge_list(field, key, live, last_applied, patch)
         }
-        (Value::Array(items), _) => Ok(items
-            .iter()
-            .filter(|it| it["$patch"].is_null())
-            .cloned()
-            .collect()),
-        (Value::Object(_), _) => match patch["$patch"].text("") {
-            "delete" => Ok(live.as_object().map(|_| serde_json::Map::new()).into()),
+        (Value::Array(items), _) => {
+            let without_directives = items.iter().filter(|item| item[DIRECTIVE].is_null());
+            Ok(without_directives.cloned().collect())
+        }
+        (Value::Object(_), _) => match patch[DIRECTIVE].text("") {
+            "delete" if live.is_object() => Ok(json!({})),
+            "delete" => Ok(Value::Null),
             "" if !field.is_replaced => merge_map(field, live, last_applied, patch),
             // Nothing is deleted from a replacement, so a null stands for an empty value.
             "" if last_applied.is_none() && live.is_object() => Ok(patch.clone()),
@@ -99,49 +111,49 @@ fn merge(
 
 /// Returns whether a directive is malformed, or is where Kubernetes treats it in ways of its own.
 fn has_stray_directive(field: &Field, live: &Value, patch: &Value) -> bool {
-    let is_dropped = |(name, value): (&String, &Value)| {
-        !name.starts_with('$')
-            && !value.is_null()
-            && patch["$retainKeys"].items("").iter().all(|it| it != name)
-    };
-    patch
-        .get("$patch")
-        .is_some_and(|it| !it.is_string() || (it == "replace" && live.is_null()))
-        || patch
-            .get("$retainKeys")
-            .is_some_and(|it| !it.is_array() || patch.fields("").any(is_dropped))
-        || (field.merge_key.is_none()
-            && patch.items("").iter().any(|it| it.get("$patch").is_some()))
+    if let Some(directive) = patch.get(DIRECTIVE)
+        && (!directive.is_string() || (directive == "replace" && live.is_null()))
+    {
+        return true;
+    }
+
+    if let Some(retained) = patch.get(RETAIN_KEYS) {
+        let is_set_but_dropped = |(name, change): (&String, &Value)| {
+            !name.starts_with('$') && !change.is_null() && !has_name(retained.items(""), name)
+        };
+        if !retained.is_array() || patch.fields("").any(is_set_but_dropped) {
+            return true;
+        }
+    }
+
+    let has_directive = |item: &Value| item.get(DIRECTIVE).is_some();
+    field.merge_key.is_none() && patch.items("").iter().any(has_directive)
 }
 
+fn has_name(names: &[Value], name: &str) -> bool {
+    names.iter().any(|other| other == name)
+}
+
+/// Merges a struct or a map, field by field.
 fn merge_map(
     field: &Field,
     live: &Value,
     last_applied: Option<&Value>,
     patch: &Value,
 ) -> Result<Value> {
-    let mut fields = live.as_object().cloned().unwrap_or_default();
-    let clears_others = field.retains_keys && patch.fields("").any(|(_, it)| !it.is_null());
-    fields.retain(|name, _| match last_applied {
-        Some(applied) => applied.get(name).is_none() && !clears_others,
-        None => patch["$retainKeys"]
-            .as_array()
-            .is_none_or(|it| it.iter().any(|it| it == name)),
-    });
-    let plain = Field::default();
+    let without_strategy = Field::default();
+    let mut fields = retained_fields(field, live, last_applied, patch);
     for (name, change) in patch.fields("") {
         if let Some(list) = name.strip_prefix("$deleteFromPrimitiveList/") {
-            let kept = live[list]
-                .items("")
-                .iter()
-                .filter(|it| !change.items("").contains(it));
+            let items = live[list].items("").iter();
+            let kept = items.filter(|item| !change.items("").contains(item));
             fields.insert(list.into(), kept.cloned().collect());
         } else if name.starts_with("$setElementOrder/") {
             return Err(Error::not_simulated(name));
-        } else if name != "$patch" && name != "$retainKeys" {
-            let child = field.ty.item().field(name).unwrap_or(&plain);
-            let merged = merge(child, &live[name], last_applied.map(|it| &it[name]), change)?;
-            match merged {
+        } else if name != DIRECTIVE && name != RETAIN_KEYS {
+            let child = field.ty.item().field(name).unwrap_or(&without_strategy);
+            let applied = last_applied.map(|applied| &applied[name]);
+            match merge(child, &live[name], applied, change)? {
                 Value::Null => fields.remove(name),
                 merged => fields.insert(name.clone(), merged),
             };
@@ -150,7 +162,26 @@ fn merge_map(
     Ok(fields.into())
 }
 
-/// The items of the patch keep their order. Each other item stays before those that followed it.
+/// Returns the fields of a live mapping that stay even if the patch does not have them.
+fn retained_fields(
+    field: &Field,
+    live: &Value,
+    last_applied: Option<&Value>,
+    patch: &Value,
+) -> Map<String, Value> {
+    let mut fields = live.as_object().cloned().unwrap_or_default();
+    if let Some(applied) = last_applied {
+        if field.retains_keys && patch.fields("").any(|(_, change)| !change.is_null()) {
+            fields.clear();
+        }
+        fields.retain(|name, _| applied.get(name).is_none());
+    } else if let Some(retained) = patch[RETAIN_KEYS].as_array() {
+        fields.retain(|name, _| has_name(retained, name));
+    }
+    fields
+}
+
+/// Merges a list whose items are identified by their field `key`, or by themselves if that is `""`.
 fn merge_list(
     field: &Field,
     key: &str,
@@ -159,56 +190,109 @@ fn merge_list(
     patch: &Value,
 ) -> Result<Value> {
     let changes = patch.items("");
-    if changes.iter().any(|it| it["$patch"] == "replace") {
+    if changes.iter().any(|change| change[DIRECTIVE] == "replace") {
         return merge(field, &Value::Null, None, patch);
     }
-    if let Some(item) = changes
-        .iter()
-        .chain(live.items(""))
-        .filter(|_| last_applied.is_none() || live != patch)
-        .find(|it| !key.is_empty() && it.get(key).is_none())
-    {
-        return Err(Error::Failed(format!(
-            "Error from server: map: {item} does not contain declared merge key: {key}"
-        )));
+    // `kubectl apply` sends nothing for a list that is already as it should be.
+    if last_applied.is_none() || live != patch {
+        require_key(key, changes.iter().chain(live.items("")))?;
     }
-    let id = |item: &Value| item.get(key).unwrap_or(item).to_string();
-    let lists = [live, last_applied.unwrap_or_default(), patch];
-    let indices = lists.map(|list| BTreeMap::from_iter(list.items("").iter().map(id).zip(0..)));
-    if lists
-        .iter()
-        .zip(&indices)
-        .any(|(list, index)| list.items("").len() > index.len())
-    {
+
+    let live_items = KeyedList::new(live, key);
+    let applied_items = last_applied.map(|list| KeyedList::new(list, key));
+    let changes = KeyedList::new(patch, key);
+    let mut lists = [&live_items, &changes].into_iter().chain(&applied_items);
+    if !lists.any(KeyedList::has_duplicates) {
+        merge_items(field, &live_items, applied_items.as_ref(), &changes)
+    } else if last_applied == Some(patch) {
+        Ok(live.clone())
+    } else {
         // What Kubernetes does with a change depends on how it happens to pair the items.
-        return (last_applied == Some(patch))
-            .then(|| live.clone())
-            .ok_or_else(|| {
-                Error::NotSimulated(localized!(
-                    "キーが重複するリストのマージ (kubectl replace を使う)",
-                    "merging a list with duplicate keys (use kubectl replace)"
-                ))
-            });
+        Err(Error::NotSimulated(localized!(
+            "キーが重複するリストのマージ (kubectl replace を使う)",
+            "merging a list with duplicate keys (use kubectl replace)"
+        )))
     }
-    let positions = |item| indices.each_ref().map(|it| it.get(&id(item)).copied());
-    let others = live.items("").iter().enumerate();
-    let mut others = others
-        .filter(|(_, it)| matches!(positions(it), [_, None, None]))
-        .peekable();
-    let mut items = Vec::new();
-    for change in changes.iter().filter(|it| it["$patch"] != "delete") {
-        let [index, applied, _] = positions(change);
-        while let Some((_, other)) = others.next_if(|(other, _)| Some(*other) < index) {
-            items.push(other.clone());
+}
+
+/// Fails at the first item that lacks the merge key.
+fn require_key<'v>(key: &str, mut items: impl Iterator<Item = &'v Value>) -> Result {
+    match items.find(|item| !key.is_empty() && item.get(key).is_none()) {
+        Some(item) => Err(Error::Failed(format!(
+            "Error from server: map: {item} does not contain declared merge key: {key}"
+        ))),
+        None => Ok(()),
+    }
+}
+
+/// Merges lists without duplicates. The items of the patch keep their order, and each other item
+/// stays before those that followed it.
+fn merge_items(
+    field: &Field,
+    live: &KeyedList<'_>,
+    last_applied: Option<&KeyedList<'_>>,
+    patch: &KeyedList<'_>,
+) -> Result<Value> {
+    let is_untouched = |item: &Value| {
+        patch.index_of(item).is_none()
+            && last_applied.is_none_or(|applied| applied.index_of(item).is_none())
+    };
+    let live_items = live.items.iter().enumerate();
+    let mut untouched = live_items.filter(|(_, item)| is_untouched(item)).peekable();
+
+    let mut merged = Vec::new();
+    for change in patch.items {
+        if change[DIRECTIVE] == "delete" {
+            continue;
         }
-        let applied = last_applied.map(|list| applied.map_or(&Value::Null, |it| &list[it]));
-        items.push(merge(
-            field,
-            index.map_or(&Value::Null, |it| &live[it]),
-            applied,
-            change,
-        )?);
+        if let Some(position) = live.index_of(change) {
+            while let Some((_, item)) = untouched.next_if(|(index, _)| *index < position) {
+                merged.push(item.clone());
+            }
+        }
+        let applied = last_applied.map(|applied| applied.counterpart(change));
+        merged.push(merge(field, live.counterpart(change), applied, change)?);
     }
-    items.extend(others.map(|(_, other)| other.clone()));
-    Ok(items.into())
+    merged.extend(untouched.map(|(_, item)| item.clone()));
+    Ok(merged.into())
+}
+
+/// A list in which an item is found by its merge key.
+struct KeyedList<'v> {
+    items: &'v [Value],
+    key: &'v str,
+    /// The index of each item, by its [`identity`].
+    indices: BTreeMap<String, usize>,
+}
+
+impl<'v> KeyedList<'v> {
+    fn new(list: &'v Value, key: &'v str) -> KeyedList<'v> {
+        let items = list.items("");
+        let identities = items.iter().map(|item| identity(item, key));
+        KeyedList {
+            items,
+            key,
+            indices: identities.zip(0..).collect(),
+        }
+    }
+
+    fn has_duplicates(&self) -> bool {
+        self.indices.len() < self.items.len()
+    }
+
+    /// Returns the index of the item with the same key as one of another list.
+    fn index_of(&self, item: &Value) -> Option<usize> {
+        self.indices.get(&identity(item, self.key)).copied()
+    }
+
+    /// Returns the item with the same key as one of another list, or null.
+    fn counterpart(&self, item: &Value) -> &'v Value {
+        self.index_of(item)
+            .map_or(&Value::Null, |index| &self.items[index])
+    }
+}
+
+/// Returns the merge key of an item as JSON, or the whole item if it has none.
+fn identity(item: &Value, key: &str) -> String {
+    item.get(key).unwrap_or(item).to_string()
 }

@@ -2,6 +2,9 @@
 //!
 //! Each row of `schema.txt` and `custom-schema.txt` is the name of a struct, followed by its fields
 //! as `NAME,TYPE,ATTRIBUTE,...`. `[]T` is a list and `{}T` a map. A kind is the struct of its name.
+//!
+//! Source: a real API server, from which `tests/generators/playground-schema.mjs` writes
+//! `schema.txt`.
 
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -55,33 +58,14 @@ pub(crate) static STRUCTS: LazyLock<BTreeMap<&str, Fields>> = LazyLock::new(|| {
         include_str!("schema.txt"),
         include_str!("custom-schema.txt"),
     ];
-    let rows = files.into_iter().flat_map(str::lines);
-    rows.filter_map(|row| row.split_once(' ').filter(|(name, _)| *name != "#"))
+    files
+        .into_iter()
+        .flat_map(str::lines)
+        .filter_map(|row| row.split_once(' '))
+        .filter(|(name, _)| *name != "#")
         .map(|(name, fields)| (name, fields.split(' ').map(parse_field).collect()))
         .collect()
 });
-
-fn parse_field(text: &'static str) -> (&'static str, Field) {
-    let mut parts = text.split(',');
-    let name = parts.next().unwrap_or_default();
-    let mut field = Field {
-        ty: Type(parts.next().unwrap_or_default()),
-        ..Field::default()
-    };
-    for attribute in parts {
-        match attribute.split_once('=').unwrap_or((attribute, "")) {
-            ("required", _) => field.is_required = true,
-            ("omitempty", _) => field.omits_zero = true,
-            ("default", json) => field.default = json.parse().expect("a default is JSON"),
-            ("enum", values) => field.values = values.split('|').collect(),
-            ("merge", key) => field.merge_key = Some(key),
-            ("retainKeys", _) => field.retains_keys = true,
-            ("replace", _) => field.is_replaced = true,
-            _ => unreachable!("unknown attribute in {text}"),
-        }
-    }
-    (name, field)
-}
 
 impl Type {
     /// Looks up a struct.
@@ -111,16 +95,23 @@ impl Type {
         fields.map(|(name, field)| (*name, field))
     }
 
+    /// Returns a field of a struct.
+    pub(crate) fn field(self, name: &str) -> Option<&'static Field> {
+        STRUCTS.get(self.0)?.get(name)
+    }
+
     /// Returns the path of the least deeply nested field with this name, such as `spec.strategy`.
     /// Returns `None` if there is none outside `status`, or several at that depth.
     pub(crate) fn path_to(self, name: &str) -> Option<String> {
         /// Enough for the mounts of a CronJob.
         const MAX_DEPTH: usize = 8;
+
         let mut level = vec![(String::new(), self)];
         for _ in 0..MAX_DEPTH {
             let mut owners = level.iter().filter(|(_, ty)| ty.field(name).is_some());
             if let Some((prefix, _)) = owners.next() {
-                return owners.next().is_none().then(|| format!("{prefix}{name}"));
+                let is_unique = owners.next().is_none();
+                return is_unique.then(|| format!("{prefix}{name}"));
             }
             level = level
                 .iter()
@@ -138,9 +129,27 @@ impl Type {
         let fields = self.fields().filter(|(name, _)| !RARE.contains(name));
         fields.map(move |(name, field)| (format!("{prefix}{name}."), field.ty.item()))
     }
+}
 
-    /// Returns a field of a struct.
-    pub(crate) fn field(self, name: &str) -> Option<&'static Field> {
-        STRUCTS.get(self.0)?.get(name)
+/// Parses `NAME,TYPE,ATTRIBUTE,...`. It panics on a mistake, since the files are built in.
+fn parse_field(text: &'static str) -> (&'static str, Field) {
+    let mut parts = text.split(',');
+    let name = parts.next().unwrap_or_default();
+    let mut field = Field {
+        ty: Type(parts.next().unwrap_or_default()),
+        ..Field::default()
+    };
+    for attribute in parts {
+        match attribute.split_once('=').unwrap_or((attribute, "")) {
+            ("required", _) => field.is_required = true,
+            ("omitempty", _) => field.omits_zero = true,
+            ("default", json) => field.default = json.parse().expect("a default is JSON"),
+            ("enum", values) => field.values = values.split('|').collect(),
+            ("merge", key) => field.merge_key = Some(key),
+            ("retainKeys", _) => field.retains_keys = true,
+            ("replace", _) => field.is_replaced = true,
+            _ => unreachable!("unknown attribute in {text}"),
+        }
     }
+    (name, field)
 }

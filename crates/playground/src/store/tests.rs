@@ -1,3 +1,5 @@
+//! Tests of deletion, conflicts and patches, on a store without a cluster around it.
+
 use super::*;
 use crate::objects::meta;
 use serde_json::json;
@@ -26,47 +28,51 @@ fn chain() -> Store {
     store
 }
 
-/// Lists the names, with `*` after those that are terminating.
+/// Collects the garbage, and lists the names that are left, with `*` after the terminating ones.
 fn remaining(store: &mut Store) -> String {
     store.collect_garbage();
     let objects = store
         .list(Kind::NAMESPACE)
         .chain(store.list(Kind::CONFIG_MAP));
-    Vec::from_iter(objects.map(|it| {
-        format!(
-            "{}{}",
-            it.key.name,
-            if it.is_terminating() { "*" } else { "" }
-        )
-    }))
-    .join(" ")
+    let names: Vec<String> = objects
+        .map(|object| {
+            let mark = if object.is_terminating() { "*" } else { "" };
+            format!("{}{mark}", object.key.name)
+        })
+        .collect();
+    names.join(" ")
+}
+
+/// Deletes an object of the [`chain`], and returns what is [`remaining`] before and after `c` loses
+/// its finalizer.
+fn delete_from_chain(target: &Key, propagation: Propagation) -> [String; 2] {
+    let mut store = chain();
+    let options = DeleteOptions {
+        propagation,
+        grace: None,
+    };
+    store.delete(target, options);
+    let held = remaining(&mut store);
+    store.remove_finalizer(&key("c"), "x/y");
+    [held, remaining(&mut store)]
 }
 
 #[test]
 fn a_deletion_propagates_and_waits_for_finalizers() {
-    for (target, propagation, held, released) in [
-        (key("a"), Propagation::Background, "shop c*", "shop"),
-        (key("a"), Propagation::Foreground, "shop a* b* c*", "shop"),
-        (key("a"), Propagation::Orphan, "shop b c", "shop b c"),
-        (
-            Kind::NAMESPACE.key("", "shop"),
-            Propagation::Background,
-            "shop* c*",
-            "",
-        ),
+    for (propagation, expected) in [
+        (Propagation::Background, ["shop c*", "shop"]),
+        (Propagation::Foreground, ["shop a* b* c*", "shop"]),
+        (Propagation::Orphan, ["shop b c", "shop b c"]),
     ] {
-        let mut store = chain();
-        store.delete(
-            &target,
-            DeleteOptions {
-                propagation,
-                grace: None,
-            },
-        );
-        assert_eq!(remaining(&mut store), held);
-        store.remove_finalizer(&key("c"), "x/y");
-        assert_eq!(remaining(&mut store), released);
+        assert_eq!(delete_from_chain(&key("a"), propagation), expected);
     }
+}
+
+#[test]
+fn a_namespace_waits_for_its_contents() {
+    let namespace = Kind::NAMESPACE.key("", "shop");
+    let remaining = delete_from_chain(&namespace, Propagation::Background);
+    assert_eq!(remaining, ["shop* c*", ""]);
 }
 
 #[test]
@@ -90,75 +96,73 @@ fn an_update_from_an_old_version_conflicts() {
     assert!(store.check_update(&key("a"), exported).is_err());
 }
 
+/// Returns a pod whose metadata and whose container both have these fields, so that one text can
+/// set `finalizers` as well as `env` and `args`.
+fn pod_with(fields: &str) -> Value {
+    let mut fields = yaml(fields);
+    fields.set("/name", "a");
+    let mut pod = json!({"metadata": fields, "spec": {"containers": [fields]}});
+    pod["metadata"]["env"].take();
+    pod
+}
+
+/// Returns the pod that the patches below change, as if these fields had been applied last.
+fn live_pod(last_applied: &str) -> Object {
+    let mut pod = pod_with("{finalizers: [a], env: [{name: a, value: '1'}, {name: b}], args: [x]}");
+    pod.set(meta::LAST_APPLIED, pod_with(last_applied).to_string());
+    Object::new(Kind::POD.key("shop", "a"), pod)
+}
+
+fn patched(fields: &str) -> Value {
+    patch::strategic(&live_pod("null"), &pod_with(fields)).expect(fields)
+}
+
+fn applied(last_applied: &str, fields: &str) -> Value {
+    patch::apply(&live_pod(last_applied), &pod_with(fields)).expect(fields)
+}
+
+const ARGS: &str = "/spec/containers/0/args";
+const ENV: &str = "/spec/containers/0/env";
+
 #[test]
-fn lists_merge_by_their_keys() {
-    // The list `env` is put in a container, and the other fields also in the metadata.
-    let pod = |text| {
-        let mut fields = yaml(text);
-        fields.set("/name", "a");
-        let mut pod = json!({"metadata": fields, "spec": {"containers": [fields]}});
-        pod["metadata"]["env"].take();
-        pod
-    };
-    let mut live = pod("{finalizers: [a], env: [{name: a, value: '1'}, {name: b}], args: [x]}");
-    for (last_applied, patch, field, expected) in [
-        ("null", "{args: [z]}", "args", "[z]"),
-        ("null", "{finalizers: []}", "finalizers", "[a]"),
-        ("null", "{finalizers: null}", "finalizers", "null"),
+fn a_patch_replaces_a_list_without_a_merge_key() {
+    assert_eq!(*patched("{args: [z]}").at(ARGS), yaml("[z]"));
+}
+
+#[test]
+fn a_patch_merges_a_list_of_scalars() {
+    for (patch, expected) in [
+        ("{finalizers: []}", "[a]"),
+        ("{finalizers: null}", "null"),
+        ("{$deleteFromPrimitiveList/finalizers: [a]}", "[]"),
+    ] {
+        let pod = patched(patch);
+        assert_eq!(*pod.at(meta::FINALIZERS), yaml(expected), "{patch}");
+    }
+}
+
+#[test]
+fn a_patch_merges_a_list_by_its_key() {
+    for (patch, expected) in [
         (
-            "null",
-            "{$deleteFromPrimitiveList/finalizers: [a]}",
-            "finalizers",
-            "[]",
-        ),
-        (
-            "null",
             "{env: [{name: c}, {name: b, value: '2'}]}",
-            "env",
             "[{name: c}, {name: a, value: '1'}, {name: b, value: '2'}]",
         ),
-        (
-            "null",
-            "{env: [{name: a, $patch: delete}]}",
-            "env",
-            "[{name: b}]",
-        ),
-        (
-            "null",
-            "{env: [{$patch: replace}, {name: c}]}",
-            "env",
-            "[{name: c}]",
-        ),
-        (
-            "{env: [{name: a, value: '1'}]}",
-            "{env: [{name: a}]}",
-            "env",
-            "[{name: a}, {name: b}]",
-        ),
-        (
-            "{env: [{name: b}], args: [x]}",
-            "{env: []}",
-            "env",
-            "[{name: a, value: '1'}]",
-        ),
-        ("{args: [x]}", "{}", "args", "null"),
+        ("{env: [{name: a, $patch: delete}]}", "[{name: b}]"),
+        ("{env: [{$patch: replace}, {name: c}]}", "[{name: c}]"),
     ] {
-        live.set(meta::LAST_APPLIED, pod(last_applied).to_string());
-        let merge = if last_applied == "null" {
-            patch::strategic
-        } else {
-            patch::apply
-        };
-        let merged = merge(
-            &Object::new(Kind::POD.key("shop", "a"), live.clone()),
-            &pod(patch),
-        )
-        .expect(patch);
-        let parent = if field == "finalizers" {
-            "/metadata"
-        } else {
-            "/spec/containers/0"
-        };
-        assert_eq!(merged.at(parent)[field], yaml(expected), "{patch}");
+        assert_eq!(*patched(patch).at(ENV), yaml(expected), "{patch}");
     }
+}
+
+#[test]
+fn apply_removes_only_what_it_has_applied_before() {
+    let pod = applied("{env: [{name: a, value: '1'}]}", "{env: [{name: a}]}");
+    assert_eq!(*pod.at(ENV), yaml("[{name: a}, {name: b}]"));
+
+    let pod = applied("{env: [{name: b}], args: [x]}", "{env: []}");
+    assert_eq!(*pod.at(ENV), yaml("[{name: a, value: '1'}]"));
+
+    let pod = applied("{args: [x]}", "{}");
+    assert_eq!(*pod.at(ARGS), Value::Null);
 }
