@@ -173,7 +173,7 @@ impl Session {
         let mut rewound = self.rewind_to_keep(&files);
         let is_accepted = files.iter().all(|(name, text)| self.save(name, text)) && !self.is_full();
 
-        let earlier_changes = self.terminal.cluster.changes();
+        let earlier_changes = self.terminal.cluster.activity.changes();
         let earlier_steps = self.steps_done();
         let is_change = is_accepted && self.record(input).is_change;
 
@@ -184,7 +184,7 @@ impl Session {
         self.rewound = rewound;
 
         // Passing no time would still copy the terminal, and run the checks again.
-        if self.terminal.cluster.changes() != earlier_changes {
+        if self.terminal.cluster.activity.changes() != earlier_changes {
             self.pass_time(|terminal| terminal.catch_up_if_changed(earlier_changes));
         }
         is_accepted

@@ -66,7 +66,7 @@ fn volume_loss(before: &Cluster, now: &Cluster, id: VolumeId, volume: &Volume) -
 /// Returns whether a kubelet or the recycler has deleted all files of a PV. They do so only after a
 /// request to the API server, which sets them apart from the reader's own `rm`.
 fn was_emptied_by_cluster(before: &Cluster, now: &Cluster, id: VolumeId) -> bool {
-    now.has_requests_since(before)
+    now.activity.has_requests_since(&before.activity)
         && now.contents(id) != before.contents(id)
         && now.contents(id).and_then(main_file).is_none()
 }

@@ -1,8 +1,10 @@
-//! Says once what a request has introduced that the playground accepts, but does not act on.
+//! Says once what a request has introduced that the playground accepts, but does not act on or
+//! cannot check. A real cluster prints none of this.
 
-use super::{Cluster, fields, platforms};
+use super::{Cluster, drivers, fields, platforms, provisioner};
 use crate::json::JsonExt;
-use crate::objects::{ClassExt, PodSpecExt, StorageExt, VolumeExt, WorkloadExt};
+use crate::notes::Notes;
+use crate::objects::{ClassExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt, WorkloadExt};
 use crate::runtime::{Source, is_valid_image, surely_exists};
 use crate::store::{Kind, Object};
 use tsunagu_i18n::{Text, localized};
@@ -11,108 +13,122 @@ use tsunagu_shell::normalize;
 
 const PROGRAM_DIRECTORIES: [&str; 6] = ["/", "/bin", "/lib", "/usr", "/usr/bin", "/usr/lib"];
 
-impl Cluster {
-    /// `old` is the version of the object before the request, if it had one.
-    pub(super) fn note_assumptions(&mut self, object: &Object, old: Option<&Object>) {
-        let ignored = |it| fields::check(it).unwrap_or_default();
-        let (mut names, before) = (ignored(object), old.map(ignored).unwrap_or_default());
-        names.retain(|it| !before.contains(it) && self.runtime.notes.is_news(it));
-        if !names.is_empty() {
-            let (key, names) = (&object.key, names.join(", "));
-            self.runtime.notes.push(localized!(
-                "{key} の次の設定は保存されるが、その効果はシミュレートされない: {names}",
-                "These settings of {key} are stored, but their effect is not simulated: {names}"
-            ));
-        }
-        let before = old.map(|it| self.assumptions(it)).unwrap_or_default();
-        for note in self.assumptions(object) {
-            if !before.contains(&note) {
-                self.runtime.notes.say(note);
-            }
+/// Adds the notes on an object that do not also apply to its `old` version, if it had one.
+pub(super) fn note(cluster: &mut Cluster, object: &Object, old: Option<&Object>) {
+    note_ignored_fields(&mut cluster.runtime.notes, object, old);
+    let known = old.map(|old| assumptions(cluster, old)).unwrap_or_default();
+    for note in assumptions(cluster, object) {
+        if !known.contains(&note) {
+            cluster.runtime.notes.say(note);
         }
     }
+}
 
-    /// Returns a note on each thing outside the API that an object relies on.
-    fn assumptions(&self, object: &Object) -> Vec<Text> {
-        let images = object
-            .pod_spec()
-            .all_containers()
-            .map(|it| it.text("/image"));
-        let assumed = images.filter(|it| is_valid_image(it) && !surely_exists(it));
-        let mut notes = Vec::from_iter(assumed.map(|image| {
+fn note_ignored_fields(notes: &mut Notes, object: &Object, old: Option<&Object>) {
+    let ignored = |object| fields::check(object).unwrap_or_default();
+    let known = old.map(ignored).unwrap_or_default();
+    let mut names = ignored(object);
+    names.retain(|name| !known.contains(name) && notes.is_news(name));
+    if !names.is_empty() {
+        let (key, names) = (&object.key, names.join(", "));
+        notes.push(localized!(
+            "{key} の次の設定は保存されるが、その効果はシミュレートされない: {names}",
+            "These settings of {key} are stored, but their effect is not simulated: {names}"
+        ));
+    }
+}
+
+/// Returns a note on each thing outside the API that an object relies on.
+fn assumptions(cluster: &Cluster, object: &Object) -> Vec<Text> {
+    let mut notes: Vec<Text> = image_notes(object).collect();
+    // The spec of a PV has the same fields as a volume.
+    let volumes = object.pod_spec().volumes().iter().chain([object.spec()]);
+    notes.extend(volumes.filter_map(|volume| storage_note(cluster, Source::of(volume))));
+    notes.extend(service_account_note(cluster, object));
+    notes.extend(provisioner::parameter_notes(&cluster.model, object));
+    notes.extend(hidden_program_notes(object));
+    notes.extend(driver_note(cluster, object));
+    let claims = object.claim_templates().iter().chain([&**object]);
+    notes.extend(claims.filter_map(|claim| class_note(cluster, claim.class_name()?)));
+    notes
+}
+
+fn image_notes(object: &Object) -> impl Iterator<Item = Text> {
+    object
+        .pod_spec()
+        .all_containers()
+        .map(|container| container.text("/image"))
+        .filter(|image| is_valid_image(image) && !surely_exists(image))
+        .map(|image| {
             localized!(
                 "イメージ {image} は取得せず、存在するものとして扱う。",
                 "The image {image} is assumed to exist. Nothing is pulled."
             )
-        }));
-        for volume in object.pod_spec().volumes().iter().chain([&object["spec"]]) {
-            notes.extend(match Source::of(volume) {
-                Source::Export(server, path) => Some(localized!(
-                    "エクスポート {server}{path} は、サーバー名を解決できれば、存在して誰でも書き込めるものとして扱う。",
-                    "If its server's name resolves, the export {server}{path} is assumed to exist, and to let everybody write."
-                )),
-                Source::Disk(disk) if !self.runtime.disks.contains_key(&disk) => {
-                    let (driver, handle) = disk.split_once('^').unwrap_or_default();
-                    self.has_driver(driver).then(|| localized!(
-                        "ボリューム {handle} は、存在して中身が空のものとして扱う。",
-                        "The volume {handle} is assumed to exist, and to be empty."
-                    ))
-                }
-                _ => None,
-            });
+        })
+}
+
+fn storage_note(cluster: &Cluster, source: Source) -> Option<Text> {
+    match source {
+        Source::Export(server, path) => Some(localized!(
+            "エクスポート {server}{path} は、サーバー名を解決できれば、存在して誰でも書き込めるものとして扱う。",
+            "If its server's name resolves, the export {server}{path} is assumed to exist, and to let everybody write."
+        )),
+        Source::Disk(disk) if !cluster.runtime.disks.contains_key(&disk) => {
+            let (driver, handle) = disk.split_once('^')?;
+            drivers::runs(&cluster.model, driver).then(|| {
+                localized!(
+                    "ボリューム {handle} は、存在して中身が空のものとして扱う。",
+                    "The volume {handle} is assumed to exist, and to be empty."
+                )
+            })
         }
-        if let Some(name) = object.pod_spec()["serviceAccountName"]
-            .as_str()
-            .filter(|it| *it != "default")
-            && self
-                .store
-                .get(&object.key.sibling(Kind::SERVICE_ACCOUNT, name))
-                .is_none()
-        {
-            notes.push(localized!(
-                "ServiceAccount {name} がまだない。ここでは Pod が動くが、実際のクラスターはそれができるまで Pod を作らない。",
-                "There is no ServiceAccount {name} yet. Pods run here without it, but a real cluster refuses to create them."
-            ));
-        }
-        notes.extend(self.parameter_notes(object));
-        let mounts = object
-            .pod_spec()
-            .all_containers()
-            .flat_map(|it| it.items("/volumeMounts"));
-        let paths = mounts.map(|it| normalize(it.text("/mountPath")));
-        for path in paths.filter(|it| PROGRAM_DIRECTORIES.contains(&&**it)) {
-            notes.push(localized!(
+        Source::Disk(_) | Source::Host(_) => None,
+    }
+}
+
+fn service_account_note(cluster: &Cluster, object: &Object) -> Option<Text> {
+    let name = object.pod_spec()["serviceAccountName"].as_str()?;
+    let key = object.key.sibling(Kind::SERVICE_ACCOUNT, name);
+    if name == "default" || cluster.store.get(&key).is_some() {
+        return None;
+    }
+    Some(localized!(
+        "ServiceAccount {name} がまだない。ここでは Pod が動くが、実際のクラスターはそれができるまで Pod を作らない。",
+        "There is no ServiceAccount {name} yet. Pods run here without it, but a real cluster refuses to create them."
+    ))
+}
+
+fn hidden_program_notes(object: &Object) -> impl Iterator<Item = Text> {
+    object
+        .pod_spec()
+        .all_containers()
+        .flat_map(|container| container.items("/volumeMounts"))
+        .map(|mount| normalize(mount.text("/mountPath")))
+        .filter(|path| PROGRAM_DIRECTORIES.contains(&path.as_str()))
+        .map(|path| {
+            localized!(
                 "{path} にマウントしたボリュームはイメージのプログラムを隠すため、実際のコンテナは起動しないことが多い。ここでは動く。",
                 "A volume at {path} hides the image's programs, so a real container often fails to start. Here, it runs."
-            ));
-        }
-        let driver = match object.key.kind {
-            Kind::CLASS => object.provisioner(),
-            Kind::CSI_DRIVER => &object.key.name,
-            _ => object.csi_driver().unwrap_or_default(),
-        };
-        if !driver.is_empty() && !self.has_driver(driver) {
-            notes.push(localized!(
-                "{driver} はこのクラスターで動いていないため、ボリュームの作成もマウントもできない。disk.csi.example は使える。",
-                "{driver} does not run in this cluster, so it creates and mounts no volumes. You can use disk.csi.example."
-            ));
-        } else if driver.contains('/') && driver != NO_PROVISIONER {
-            notes.push(provisioner_note(driver));
-        }
-        let claims = object.claim_templates().iter().chain([&**object]);
-        for class in claims.filter_map(|claim| claim.class_name()) {
-            if is_well_known_class(class)
-                && self.store.get(&Kind::CLASS.key("", class)).is_none()
-                && !self.platform_classes.is_available(class)
-                && !self.has_volume_of(class)
-            {
-                notes.push(localized!(
-                    "このクラスターに StorageClass {class} はない。一覧は kubectl get sc で確認できる。",
-                    "This cluster has no StorageClass {class}. kubectl get sc lists those that it has."
-                ));
-            }
-        }
-        notes
+            )
+        })
+}
+
+/// Returns the note on the driver that a StorageClass, a CSIDriver or a PV names.
+fn driver_note(cluster: &Cluster, object: &Object) -> Option<Text> {
+    let driver = match object.key.kind {
+        Kind::CLASS => object.provisioner(),
+        Kind::CSI_DRIVER => &object.key.name,
+        _ => object.csi_driver()?,
+    };
+    if !drivers::runs(&cluster.model, driver) {
+        Some(localized!(
+            "{driver} はこのクラスターで動いていないため、ボリュームの作成もマウントもできない。disk.csi.example は使える。",
+            "{driver} does not run in this cluster, so it creates and mounts no volumes. You can use disk.csi.example."
+        ))
+    } else if driver.contains('/') && driver != NO_PROVISIONER {
+        Some(provisioner_note(driver))
+    } else {
+        None
     }
 }
 
@@ -134,4 +150,18 @@ fn provisioner_note(name: &str) -> Text {
             "The provisioner {name} is assumed to run, whatever pods or settings it has."
         )
     }
+}
+
+/// Says that a class which the reader's tutorial takes for granted is missing, and will not appear.
+fn class_note(cluster: &Cluster, class: &str) -> Option<Text> {
+    let is_missing = is_well_known_class(class)
+        && cluster.store.get(&Kind::CLASS.key("", class)).is_none()
+        && !cluster.platform_classes.is_available(class)
+        && !platforms::has_volume_of(&cluster.store, class);
+    is_missing.then(|| {
+        localized!(
+            "このクラスターに StorageClass {class} はない。一覧は kubectl get sc で確認できる。",
+            "This cluster has no StorageClass {class}. kubectl get sc lists those that it has."
+        )
+    })
 }

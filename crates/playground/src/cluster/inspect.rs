@@ -1,9 +1,11 @@
-//! What the picture shows, but the model does not know.
+//! Answers the questions of the picture and of the checks that the model cannot: those about files,
+//! snapshots and owners. Nothing here changes the cluster.
 
-use super::{Cluster, NAMESPACES};
+use super::{Cluster, NAMESPACES, snapshots};
 use crate::json::JsonExt;
+use crate::objects::pod::{mount_path, volume_uses};
 use crate::objects::selector::selects;
-use crate::objects::{PodSpecExt, ResourceExt, WorkloadExt, meta, workload};
+use crate::objects::{PodSpecExt, ResourceExt, SnapshotExt, VolumeExt, WorkloadExt, workload};
 use crate::store::{Kind, Object};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -56,79 +58,26 @@ pub enum SandboxOwner<'a> {
     Claim(&'a str),
 }
 
+/// Storage.
 impl Cluster {
     /// Returns the VolumeSnapshots of all namespaces.
     pub fn snapshots(&self) -> impl Iterator<Item = Snapshot<'_>> {
         self.store.list(Kind::SNAPSHOT).map(|snapshot| {
-            let content = snapshot.text("/status/boundVolumeSnapshotContentName");
-            let content = self.store.get(&Kind::SNAPSHOT_CONTENT.key("", content));
-            let disk =
-                content.and_then(|it| self.runtime.snapshot(it.text("/status/snapshotHandle")));
+            let content = snapshots::content_of(&self.store, snapshot);
+            let disk = content.and_then(|content| self.runtime.snapshot(content.snapshot_handle()));
             Snapshot {
                 namespace: &snapshot.key.namespace,
                 name: &snapshot.key.name,
-                contents: disk.and_then(|it| it.get("/")),
+                contents: disk.and_then(|disk| disk.get("/")),
             }
         })
     }
 
-    /// Returns whether a pod still has its object, which a finalizer can keep after its end.
+    /// Returns the reclaim policy of a PV that exists. The model takes `Recycle` for `Retain`.
     #[must_use]
-    pub fn is_in_api(&self, pod: PodId) -> bool {
-        self.pod_object(pod).is_some()
-    }
-
-    /// Returns whether a pod is a part of the control plane.
-    #[must_use]
-    pub fn is_static(&self, pod: PodId) -> bool {
-        self.pod_object(pod)
-            .is_some_and(|it| it.is_controlled_by(Kind::NODE))
-    }
-
-    /// Returns the details of a pod, while the API server or its kubelet knows it.
-    #[must_use]
-    pub fn pod_details(&self, id: PodId) -> Option<PodDetails> {
-        let on_node = || self.runtime.pod(id).cloned();
-        let pod = &self.pod_object(id).or_else(on_node)?;
-        let revisions = self
-            .store
-            .controller_of(pod)
-            .zip(self.store.workload_of(pod));
-        Some(PodDetails {
-            short_name: self.short_name(pod).into(),
-            image: pod.text("/spec/containers/0/image").into(),
-            is_outdated: revisions.is_some_and(|(own, latest)| own.revision() < latest.revision()),
-            mounts: pod
-                .claims()
-                .filter_map(|(volume, claim)| {
-                    let path = mount_path(pod, volume.text("/name"))?;
-                    Some((claim.name.to_string(), path.into()))
-                })
-                .collect(),
-        })
-    }
-
-    fn short_name<'a>(&'a self, pod: &'a Object) -> &'a str {
-        // A Sandbox gives its own generated name to its pod.
-        let sandbox = self
-            .store
-            .get(&pod.key.sibling(Kind::SANDBOX, &pod.key.name));
-        let prefix = sandbox.unwrap_or(pod).text(meta::GENERATE_NAME);
-        let prefix = prefix.trim_end_matches('-');
-        let prefix = prefix
-            .strip_suffix(pod.text(workload::TEMPLATE_HASH))
-            .unwrap_or(prefix);
-        match prefix.trim_end_matches('-') {
-            "" => &pod.key.name,
-            prefix => prefix,
-        }
-    }
-
-    /// Returns whether somebody has created a namespace.
-    #[must_use]
-    pub fn has_own_namespace(&self) -> bool {
-        let mut namespaces = self.store.list(Kind::NAMESPACE);
-        namespaces.any(|namespace| !NAMESPACES.contains(&&*namespace.key.name))
+    pub fn reclaim_policy(&self, name: &str) -> Option<&str> {
+        let volume = self.store.get(&Kind::VOLUME.key("", name))?;
+        Some(volume.reclaim_policy())
     }
 
     /// Returns how full the disk behind a PV is, in percent, if the PV has one to itself.
@@ -139,55 +88,119 @@ impl Cluster {
         Some(percent.min(100) as u8)
     }
 
+    /// Returns the PVs that have been mounted by hand in the directory of a pod on its node, each
+    /// with whether a container of the pod sees it.
+    #[must_use]
+    pub fn late_bound_volumes(&self, pod: PodId) -> Vec<(VolumeId, bool)> {
+        self.runtime.late_bound_volumes(&self.model, pod)
+    }
+}
+
+/// Pods and their owners.
+impl Cluster {
+    /// Returns whether a pod still has its object, which a finalizer can keep after its end.
+    #[must_use]
+    pub fn is_in_api(&self, pod: PodId) -> bool {
+        self.pod_object(pod).is_some()
+    }
+
+    /// Returns whether a pod is a part of the control plane.
+    #[must_use]
+    pub fn is_static(&self, pod: PodId) -> bool {
+        self.pod_object(pod)
+            .is_some_and(|pod| pod.is_controlled_by(Kind::NODE))
+    }
+
+    /// Returns the details of a pod, while the API server or its kubelet knows it.
+    #[must_use]
+    pub fn pod_details(&self, id: PodId) -> Option<PodDetails> {
+        let on_node = || self.runtime.pod(id).cloned();
+        let pod = &self.pod_object(id).or_else(on_node)?;
+        let first_container = pod.spec().containers().first()?;
+        Some(PodDetails {
+            short_name: self.short_name(pod).into(),
+            image: first_container.text("/image").into(),
+            is_outdated: self.is_outdated(pod),
+            mounts: mounted_claims(pod),
+        })
+    }
+
+    fn short_name<'a>(&'a self, pod: &'a Object) -> &'a str {
+        // A Sandbox gives its own generated name to its pod.
+        let named = self.sandbox_of(pod).unwrap_or(pod);
+        let prefix = named.generate_name().unwrap_or_default();
+        let prefix = prefix.trim_end_matches('-');
+        let without_hash = prefix.strip_suffix(pod.text(workload::TEMPLATE_HASH));
+        match without_hash.unwrap_or(prefix).trim_end_matches('-') {
+            "" => &pod.key.name,
+            prefix => prefix,
+        }
+    }
+
+    fn is_outdated(&self, pod: &Object) -> bool {
+        match (self.store.controller_of(pod), self.store.workload_of(pod)) {
+            (Some(replica_set), Some(deployment)) => replica_set.revision() < deployment.revision(),
+            _ => false,
+        }
+    }
+
+    /// Returns the Sandbox that has the name of a pod.
+    fn sandbox_of(&self, pod: &Object) -> Option<&Object> {
+        self.store
+            .get(&pod.key.sibling(Kind::SANDBOX, &pod.key.name))
+    }
+
+    /// Returns whether somebody has created a namespace.
+    #[must_use]
+    pub fn has_own_namespace(&self) -> bool {
+        let mut namespaces = self.store.list(Kind::NAMESPACE);
+        namespaces.any(|namespace| !NAMESPACES.contains(&&*namespace.key.name))
+    }
+
     /// Returns who has the Sandbox of a pod.
     #[must_use]
     pub fn sandbox_owner(&self, pod: PodId) -> Option<SandboxOwner<'_>> {
         let pod = self.pod_object(pod)?;
         let sandbox = self
-            .store
-            .get(&pod.key.sibling(Kind::SANDBOX, &pod.key.name))?;
-        let owner = sandbox
-            .owner_references()
-            .first()
-            .filter(|_| pod.is_owned_by(sandbox))?;
-        Some(match sandbox.is_controlled_by(Kind::WARM_POOL) {
-            true => SandboxOwner::Pool,
-            false => SandboxOwner::Claim(owner.text("/name")),
+            .sandbox_of(&pod)
+            .filter(|sandbox| pod.is_owned_by(sandbox))?;
+        let owner = sandbox.owner_references().first()?;
+        Some(if sandbox.is_controlled_by(Kind::WARM_POOL) {
+            SandboxOwner::Pool
+        } else {
+            SandboxOwner::Claim(owner.text("/name"))
         })
-    }
-
-    /// Returns the PVs that have been mounted by hand in the directory of a pod on its node, each
-    /// with whether a container of the pod sees it.
-    #[must_use]
-    pub fn late_bound_volumes(&self, pod: PodId) -> Vec<(VolumeId, bool)> {
-        self.runtime.late_bound_volumes(&self.world, pod)
     }
 
     /// Returns the name of a PodDisruptionBudget that covers a pod and allows no eviction.
     #[must_use]
     pub fn blocking_budget(&self, pod: PodId) -> Option<&str> {
         let pod = self.pod_object(pod)?;
-        let budget = self.store.list(Kind::BUDGET).find(|it| {
-            it.key.namespace == pod.key.namespace
-                && it.at("/status/disruptionsAllowed") == 0
-                && selects(it.selector(), &pod)
-        });
-        budget.map(|it| &*it.key.name)
+        let budget = self.store.list(Kind::BUDGET).find(|budget| {
+            budget.key.namespace == pod.key.namespace
+                && budget.at("/status/disruptionsAllowed") == 0
+                && selects(budget.selector(), &pod)
+        })?;
+        Some(&budget.key.name)
     }
 
     /// Returns the value of [`crate::Question::budgets`].
     pub(crate) fn budget_limits(&self) -> BTreeMap<String, String> {
-        let budgets = self.store.list(Kind::BUDGET).map(|it| {
-            let (min, max) = (it.at("/spec/minAvailable"), it.at("/spec/maxUnavailable"));
-            let limits = json!({"minAvailable": min, "maxUnavailable": max});
-            (
-                format!("{}/pdb/{}", it.key.namespace, it.key.name),
-                limits.to_string(),
-            )
-        });
-        budgets.collect()
+        let mut all = BTreeMap::new();
+        for budget in self.store.list(Kind::BUDGET) {
+            let limits = json!({
+                "minAvailable": budget.spec()["minAvailable"],
+                "maxUnavailable": budget.spec()["maxUnavailable"],
+            });
+            let name = format!("{}/pdb/{}", budget.key.namespace, budget.key.name);
+            all.insert(name, limits.to_string());
+        }
+        all
     }
+}
 
+/// The files that are on no PV.
+impl Cluster {
     /// Returns the files that a pod has outside PVs, volume by volume.
     #[must_use]
     pub fn pod_files(&self, pod: PodId) -> Vec<PodFile<'_>> {
@@ -198,7 +211,7 @@ impl Cluster {
         for volume in object.spec().volumes() {
             let (name, mut types) = (volume.text("/name"), INLINE_SOURCES.into_iter());
             if let Some(source) = types.find(|source| volume.get(source).is_some())
-                && let Some(root) = self.runtime.volume_root(&self.world, pod, name)
+                && let Some(root) = self.runtime.volume_root(&self.model, pod, name)
             {
                 sources.push((Some(source), root.files()));
             }
@@ -221,22 +234,24 @@ impl Cluster {
 
     /// Returns the pods that have files in a container or an emptyDir, as `namespace/name`.
     pub(crate) fn pods_with_ephemeral_files(&self) -> Vec<String> {
-        let mut files: Vec<_> = self.all_pod_files().collect();
-        files.retain(|it| matches!(it.source, None | Some("emptyDir")));
-        files.dedup_by_key(|it| it.pod);
-        let pods = files.iter().filter_map(|it| self.world.pod(it.pod));
-        pods.map(|it| format!("{}/{}", it.spec.namespace, it.name))
+        let is_ephemeral = |file: &PodFile<'_>| matches!(file.source, None | Some("emptyDir"));
+        self.runtime
+            .pods()
+            .filter(|(id, _)| self.pod_files(*id).iter().any(is_ephemeral))
+            .filter_map(|(id, _)| self.model.pod(id))
+            .map(|pod| format!("{}/{}", pod.spec.namespace, pod.name))
             .collect()
     }
 }
 
-/// Returns the first path at which a container of a pod has the volume with this name.
-fn mount_path<'a>(pod: &'a Object, volume: &str) -> Option<&'a str> {
-    let containers = pod.spec().containers().iter();
-    let mut uses = containers.flat_map(|container| {
-        let devices = container.items("/volumeDevices");
-        container.items("/volumeMounts").iter().chain(devices)
-    });
-    let found = uses.find(|mount| mount.text("/name") == volume)?;
-    found.get("mountPath").or(found.get("devicePath"))?.as_str()
+/// Returns the value of [`PodDetails::mounts`].
+fn mounted_claims(pod: &Object) -> Vec<(String, String)> {
+    let mut mounts = Vec::new();
+    for (volume, claim) in pod.claims() {
+        let mut uses = pod.spec().containers().iter().flat_map(volume_uses);
+        if let Some(first) = uses.find(|mount| mount["name"] == volume["name"]) {
+            mounts.push((claim.name.to_string(), mount_path(first).into()));
+        }
+    }
+    mounts
 }

@@ -1,141 +1,164 @@
-//! Holds a pod back for what the model does not know, and says why the kubelet cannot mount its
-//! PVCs.
+//! Holds a pod back for what the model does not know, and says why it cannot mount its PVCs.
+//!
+//! There are two such obstacles: the PVC of an ephemeral volume belongs to somebody else, or the
+//! driver of a PV does not run.
 //!
 //! Source: Kubernetes v1.34 `pkg/kubelet/volumemanager` and `pkg/volume/csi`.
 
-use super::Cluster;
+use super::{Cluster, drivers};
 use crate::controllers::foreign_claim;
 use crate::json::JsonExt;
-use crate::objects::{ClaimExt, ResourceExt};
+use crate::objects::ResourceExt;
 use crate::runtime::unprocessed;
-use crate::store::{Key, Kind, Notice, Object};
-use tsunagu_model::cluster::{Operation, PodId, VolumeId, VolumeSpec};
+use crate::store::{Key, Kind, Notice, Object, Store};
+use tsunagu_model::cluster::{Operation, PodId, VolumeId};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 
 /// How long the attach/detach controller waits for an external-attacher.
 const ATTACH_TIMEOUT: Millis = Millis::minutes(2);
 
-impl Cluster {
-    pub(super) fn sync_obstacles(&mut self) {
-        for object in self.store.active(Kind::POD) {
-            let pod = self
-                .id(&object)
-                .map(PodId::from_index)
-                .and_then(|id| Some((id, self.world.pod(id)?)));
-            let Some((id, pod)) = pod.filter(|(_, it)| !it.process_running && !it.is_finished())
-            else {
-                continue;
-            };
-            let foreign = foreign_claim(&self.store, &object);
-            let Some((node, since)) = pod.node else {
-                self.set_stalled(Operation::Schedule(id), foreign.is_some());
-                if let Some((_, error)) = foreign {
-                    let nodes = self.store.list(Kind::NODE).count();
-                    let message = format!("0/{nodes} nodes are available: {error}. not found");
-                    self.store.record_once(
-                        &object.key,
-                        Notice::warning("default-scheduler", "FailedScheduling", message),
-                    );
-                }
-                continue;
-            };
-            let volumes = pod.volumes.clone().unwrap_or_default();
-            let mut is_held = foreign.is_some();
-            for volume in volumes {
-                is_held |= self.wait_for_driver(&object.key, volume, node, since);
-            }
-            // The model may have scheduled and mounted in one step, but starting takes time.
-            self.set_stalled(Operation::Start(id), is_held);
-            let error = foreign
-                .map(|(volume, error)| unprocessed(volume.text("/name"), &error))
-                .or_else(|| {
-                    object.claims().find_map(|(volume, claim)| {
-                        self.mount_error(volume.text("/name"), &claim, node)
-                    })
-                });
-            if let Some(error) =
-                error.filter(|_| self.world.node(node).is_some_and(|it| it.is_reachable()))
-            {
-                self.store.record_once(
-                    &object.key,
-                    Notice::warning("kubelet", "FailedMount", error),
-                );
-            }
-        }
-    }
+/// A pod that has a node, and has not started.
+struct ScheduledPod<'a> {
+    object: &'a Object,
+    id: PodId,
+    node: NodeId,
+    scheduled_at: Millis,
+}
 
-    /// Returns whether the driver of a volume does not run, and reports that to a pod that has been
-    /// on its node `since` some time.
-    fn wait_for_driver(&mut self, pod: &Key, id: VolumeId, node: NodeId, since: Millis) -> bool {
-        let driver = self
-            .world
-            .driver_of(id)
-            .filter(|it| !self.has_driver(it.name.as_str()));
-        let (Some(volume), Some(driver)) = (self.world.volume(id), driver) else {
-            return false;
+pub(super) fn sync(cluster: &mut Cluster) {
+    for object in &cluster.store.active(Kind::POD) {
+        let Some(id) = cluster.model.pod_id(object) else {
+            continue;
         };
-        let (
-            attaches,
-            VolumeSpec {
-                name,
-                driver,
-                handle,
-                ..
-            },
-        ) = (driver.attach_required, &volume.spec);
-        if !attaches {
-            let message = format!(
-                "MountVolume.MountDevice failed for volume \"{name}\" : kubernetes.io/csi: \
-                 attacher.MountDevice failed to create newCsiDriverClient: driver name {driver} \
-                 not found in the list of registered CSI drivers"
-            );
-            self.store
-                .record_once(pod, Notice::warning("kubelet", "FailedMount", message));
-        } else if self.memory.is_due(since + ATTACH_TIMEOUT, self.world.now()) {
-            let message = format!(
-                "AttachVolume.Attach failed for volume \"{name}\" : timed out waiting for \
-                 external-attacher of {driver} CSI driver to attach volume {handle}"
-            );
-            self.store.record_once(
-                pod,
-                Notice::warning("attachdetach-controller", "FailedAttachVolume", message),
-            );
-        }
-        self.set_stalled(Operation::Attach(id, node), attaches);
-        true
+        let pod = cluster.model.pod(id);
+        let Some(pod) = pod.filter(|pod| !pod.process_running && !pod.is_finished()) else {
+            continue;
+        };
+        let Some((node, scheduled_at)) = pod.node else {
+            hold_scheduling(cluster, object, id);
+            continue;
+        };
+        let volumes = pod.volumes.clone().unwrap_or_default();
+        let pod = ScheduledPod {
+            object,
+            id,
+            node,
+            scheduled_at,
+        };
+        hold_start(cluster, &pod, &volumes);
+        report_mount_error(cluster, &pod);
     }
+}
 
-    /// Returns the PV of a PVC, or the kubelet's reason why there is none.
-    fn bound_volume(&self, key: &Key) -> Result<&Object, String> {
+fn hold_scheduling(cluster: &mut Cluster, pod: &Object, id: PodId) {
+    let foreign = foreign_claim(&cluster.store, pod);
+    cluster
+        .model
+        .set_stalled(Operation::Schedule(id), foreign.is_some());
+    if let Some((_, error)) = foreign {
+        let nodes = cluster.store.list(Kind::NODE).count();
+        let message = format!("0/{nodes} nodes are available: {error}. not found");
+        let notice = Notice::warning("default-scheduler", "FailedScheduling", message);
+        cluster.store.record_once(&pod.key, notice);
+    }
+}
+
+/// The model may have scheduled and mounted in one step, but starting takes time, so that is stalled.
+fn hold_start(cluster: &mut Cluster, pod: &ScheduledPod<'_>, volumes: &[VolumeId]) {
+    let mut is_held = foreign_claim(&cluster.store, pod.object).is_some();
+    for volume in volumes {
+        is_held |= wait_for_driver(cluster, pod, *volume);
+    }
+    cluster.model.set_stalled(Operation::Start(pod.id), is_held);
+}
+
+/// Returns whether the driver of a volume does not run, and reports that to the pod.
+fn wait_for_driver(cluster: &mut Cluster, pod: &ScheduledPod<'_>, id: VolumeId) -> bool {
+    let (Some(volume), Some(driver)) = (cluster.model.volume(id), cluster.model.driver_of(id))
+    else {
+        return false;
+    };
+    if drivers::runs(&cluster.model, driver.name.as_str()) {
+        return false;
+    }
+    let attaches = driver.attach_required;
+    let (name, driver, handle) = (&volume.spec.name, &volume.spec.driver, &volume.spec.handle);
+
+    let (deadline, now) = (pod.scheduled_at + ATTACH_TIMEOUT, cluster.model.now());
+    if !attaches {
+        let message = format!(
+            "MountVolume.MountDevice failed for volume \"{name}\" : kubernetes.io/csi: \
+             attacher.MountDevice failed to create newCsiDriverClient: driver name {driver} \
+             not found in the list of registered CSI drivers"
+        );
+        let notice = Notice::warning("kubelet", "FailedMount", message);
+        cluster.store.record_once(&pod.object.key, notice);
+    } else if cluster.manager.memory.is_due(deadline, now) {
+        let message = format!(
+            "AttachVolume.Attach failed for volume \"{name}\" : timed out waiting for \
+             external-attacher of {driver} CSI driver to attach volume {handle}"
+        );
+        let notice = Notice::warning("attachdetach-controller", "FailedAttachVolume", message);
+        cluster.store.record_once(&pod.object.key, notice);
+    }
+    cluster
+        .model
+        .set_stalled(Operation::Attach(id, pod.node), attaches);
+    true
+}
+
+/// Records the kubelet's event about the first PVC that it cannot use.
+fn report_mount_error(cluster: &mut Cluster, pod: &ScheduledPod<'_>) {
+    let error = match foreign_claim(&cluster.store, pod.object) {
+        Some((volume, error)) => Some(unprocessed(volume.text("/name"), &error)),
+        None => pod.object.claims().find_map(|(volume, claim)| {
+            mount_error(cluster, volume.text("/name"), &claim, pod.node)
+        }),
+    };
+    if let Some(message) = error
+        && cluster
+            .model
+            .node(pod.node)
+            .is_some_and(|node| node.is_reachable())
+    {
+        let notice = Notice::warning("kubelet", "FailedMount", message);
+        cluster.store.record_once(&pod.object.key, notice);
+    }
+}
+
+/// Checks for the volume `name` what the scheduler would have, had the pod not named its node.
+fn mount_error(cluster: &Cluster, name: &str, claim: &Key, node: NodeId) -> Option<String> {
+    let volume = match bound_volume(&cluster.store, claim) {
+        Ok(volume) => cluster.model.volume(cluster.model.volume_id(volume)?)?,
+        Err(reason) => {
+            let (namespace, claim) = (&claim.namespace, &claim.name);
+            let error = format!("error processing PVC {namespace}/{claim}: {reason}");
+            return Some(unprocessed(name, &error));
+        }
+    };
+    if volume
+        .spec
+        .is_accessible_from(&cluster.model.node(node)?.labels)
+    {
+        return None;
+    }
+    Some(format!(
+        "MountVolume.NodeAffinity check failed for volume \"{}\" : no matching NodeSelectorTerms",
+        volume.spec.name
+    ))
+}
+
+/// Returns the PV of a PVC, or the kubelet's reason why there is none.
+fn bound_volume<'s>(store: &'s Store, key: &Key) -> Result<&'s Object, String> {
+    let Some(claim) = store.get(key) else {
         let name = &key.name;
-        let claim = self.store.get(key).ok_or_else(|| {
-            format!(
-                "failed to fetch PVC from API server: persistentvolumeclaims \"{name}\" not found"
-            )
-        })?;
-        let volume = self
-            .store
-            .get(&Kind::VOLUME.key("", claim.volume_name().unwrap_or_default()));
-        volume
-            .filter(|_| claim.phase() == "Bound")
-            .ok_or_else(|| "PVC is not bound".into())
-    }
-
-    /// Checks what the scheduler would have, had the pod not named its node.
-    fn mount_error(&self, name: &str, claim: &Key, node: NodeId) -> Option<String> {
-        let volume = match self.bound_volume(claim) {
-            Ok(volume) => self.world.volume(VolumeId::from_index(self.id(volume)?))?,
-            Err(reason) => {
-                let error = format!(
-                    "error processing PVC {}/{}: {reason}",
-                    claim.namespace, claim.name
-                );
-                return Some(unprocessed(name, &error));
-            }
-        };
-        let name = &volume.spec.name;
-        (!volume.spec.is_accessible_from(&self.world.node(node)?.labels))
-            .then(|| format!("MountVolume.NodeAffinity check failed for volume \"{name}\" : no matching NodeSelectorTerms"))
+        return Err(format!(
+            "failed to fetch PVC from API server: persistentvolumeclaims \"{name}\" not found"
+        ));
+    };
+    match store.volume_of(claim) {
+        Some(volume) if claim.phase() == "Bound" => Ok(volume),
+        _ => Err("PVC is not bound".into()),
     }
 }

@@ -1,103 +1,138 @@
-//! Keeps the model from provisioning a volume that the external-provisioner would reject.
+//! The external-provisioner, as far as the model leaves it out: the PVCs that it rejects, and the
+//! details of the PVs that it creates.
 //!
-//! Source: `prepareProvision` of the external-provisioner v5.
+//! Source: `prepareProvision` and `Provision` of the external-provisioner v5.
+//!
+//! Not modeled: what the parameters of a StorageClass mean to its driver, apart from the type of
+//! file system and regional disks.
 
-use super::Cluster;
+use super::protection::VOLUME_PROTECTION;
+use super::{Cluster, drivers, platforms, snapshots};
 use crate::error::{nearest, suggestion};
 use crate::json::JsonExt;
-use crate::objects::{ClaimExt, ClassExt, claim};
-use crate::store::{Kind, Notice, Object};
+use crate::objects::{ClaimExt, ClassExt, ResourceExt, VolumeExt, volume};
+use crate::runtime::FILESTORE_ADDRESS;
+use crate::seeds::{hash, suffix};
+use crate::store::{Kind, Notice, Object, Store};
 use crate::typos::real_names;
+use serde_json::{Value, json};
 use tsunagu_i18n::{Text, localized};
-use tsunagu_model::cluster::{ClaimId, ControllerAction, Operation};
+use tsunagu_model::cluster::{ClaimId, ControllerAction, Operation, World};
 
 /// The prefix of the parameters that are for the external-provisioner, and not for the driver.
 const RESERVED: &str = "csi.storage.k8s.io/";
 
+/// Keeps the model from provisioning for the PVCs that would be rejected, and says why.
+pub(super) fn sync(cluster: &mut Cluster) {
+    let unbound = |claim: &Object| claim.volume_name().is_none();
+    for claim in cluster.store.select(Kind::CLAIM, unbound) {
+        if let Some(class) = cluster.store.class_of(&claim).cloned()
+            && drivers::runs(&cluster.model, class.provisioner())
+            && let Some(id) = cluster.model.claim_id(&claim)
+        {
+            sync_claim(cluster, id, &claim, &class);
+        }
+    }
+}
+
+fn sync_claim(cluster: &mut Cluster, id: ClaimId, claim: &Object, class: &Object) {
+    let error =
+        source_error(cluster, claim, class).or_else(|| parameter_error(&cluster.model, class));
+    cluster
+        .model
+        .set_stalled(Operation::CreateVolume(id), error.is_some());
+    if let Some(error) = error
+        && is_requested(&cluster.model, id, claim, class)
+    {
+        let name = &class.key.name;
+        let message = format!("failed to provision volume with StorageClass \"{name}\": {error}");
+        let notice = Notice::warning(class.provisioner(), "ProvisioningFailed", message);
+        cluster.store.record_once(&claim.key, notice);
+    }
+}
+
+/// Returns whether the PV controller has found no existing PV, and has asked for a new one.
+fn is_requested(world: &World, id: ClaimId, claim: &Object, class: &Object) -> bool {
+    (class.binds_immediately() || claim.selected_node().is_some())
+        && !world
+            .due_actions()
+            .contains(&ControllerAction::SyncClaim(id))
+}
+
+fn source_error(cluster: &Cluster, claim: &Object, class: &Object) -> Option<String> {
+    let source = claim.data_source();
+    if source.is_null() {
+        return None;
+    }
+    let error = snapshots::check_source(cluster, claim, class).err()?;
+    let (kind, name) = (source.text("/kind"), source.text("/name"));
+    Some(format!(
+        "error getting handle for DataSource Type {kind} by Name {name}: {error}"
+    ))
+}
+
+fn parameter_error(world: &World, class: &Object) -> Option<String> {
+    let name = rejected_parameter(world, class)?;
+    Some(format!(
+        "failed to strip CSI Parameters of prefixed keys: found unknown parameter key \
+         \"{RESERVED}{name}\" with reserved namespace {RESERVED}"
+    ))
+}
+
+/// Returns the notes that a StorageClass cannot provision anything, if that is so.
+pub(super) fn parameter_notes(world: &World, class: &Object) -> Vec<Text> {
+    let Some(name) = rejected_parameter(world, class) else {
+        return Vec::new();
+    };
+    let mut notes = vec![localized!(
+        "パラメーター {RESERVED}{name} は存在しないため、プロビジョニングは失敗する。",
+        "There is no parameter {RESERVED}{name}, so provisioning will fail."
+    )];
+    notes.extend(nearest(name, real_names("parameters")).map(suggestion));
+    notes
+}
+
 /// Returns the rest of a parameter's key, if it is [`RESERVED`] but has no meaning.
 pub(super) fn unknown_reserved_name(key: &str) -> Option<&str> {
     key.strip_prefix(RESERVED)
-        .filter(|name| real_names("parameters").all(|it| it != *name))
+        .filter(|name| real_names("parameters").all(|known| known != *name))
 }
 
-impl Cluster {
-    pub(super) fn sync_provisioning(&mut self) {
-        let unbound = self
-            .store
-            .list(Kind::CLAIM)
-            .filter(|it| it.volume_name().is_none());
-        for claim in Vec::from_iter(unbound.cloned()) {
-            let class = self.store.class_of(&claim);
-            let class = class.filter(|it| self.has_driver(it.provisioner()));
-            let (Some(class), Some(id)) = (class.cloned(), self.id(&claim)) else {
-                continue;
-            };
-            let id = ClaimId::from_index(id);
-            let result = self
-                .check_source(&claim, &class)
-                .and_then(|()| self.check_parameters(&class));
-            self.set_stalled(Operation::CreateVolume(id), result.is_err());
-            if let Err(error) = result
-                && self.is_requested(id, &claim, &class)
-            {
-                let name = &class.key.name;
-                let message =
-                    format!("failed to provision volume with StorageClass \"{name}\": {error}");
-                self.store.record_once(
-                    &claim.key,
-                    Notice::warning(class.provisioner(), "ProvisioningFailed", message),
-                );
-            }
-        }
-    }
+/// Only a CSI driver has the external-provisioner in front of it.
+fn rejected_parameter<'c>(world: &World, class: &'c Object) -> Option<&'c str> {
+    let mut keys = class.parameters().map(|(key, _)| key);
+    let name = keys.find_map(|key| unknown_reserved_name(key))?;
+    drivers::runs_csi(world, class.provisioner()).then_some(name)
+}
 
-    /// Returns whether the PV controller has found no existing PV, and has asked for a new one.
-    fn is_requested(&self, id: ClaimId, claim: &Object, class: &Object) -> bool {
-        (class["volumeBindingMode"] == "Immediate" || claim.at(claim::SELECTED_NODE).is_string())
-            && !self
-                .world
-                .due_actions()
-                .contains(&ControllerAction::SyncClaim(id))
-    }
+/// Turns a new PV as the model prints it into the one that its provisioner would create.
+pub(super) fn complete_volume(store: &Store, mut volume: Value) -> Value {
+    let name = volume.name().to_owned();
+    let class = store.class_of(&volume).map_or(&Value::Null, |class| class);
+    // The model has a driver of its own for regional disks.
+    let provisioner = match class {
+        Value::Null => volume.csi_driver().unwrap_or_default().to_owned(),
+        class => class.provisioner().to_owned(),
+    };
+    let mut parameters = class.parameters();
+    let fs_type = parameters.find(|(key, _)| key.to_lowercase().ends_with("fstype"));
 
-    fn check_source(&self, claim: &Object, class: &Object) -> Result<(), String> {
-        let source = claim.data_source();
-        if source.is_null() {
-            return Ok(());
-        }
-        self.check_restore(claim, class).map_err(|error| {
-            let (kind, name) = (source.text("/kind"), source.text("/name"));
-            format!("error getting handle for DataSource Type {kind} by Name {name}: {error}")
-        })
+    volume["metadata"] = json!({
+        "annotations": {volume::PROVISIONED_BY: provisioner},
+        "finalizers": [VOLUME_PROTECTION],
+    });
+    volume.set("/spec/mountOptions", class["mountOptions"].clone());
+    volume.set("/spec/csi/fsType", fs_type.map(|(_, value)| value.clone()));
+    // A handle that a reader could guess might already be in a PV of theirs.
+    volume.set(
+        volume::CSI_HANDLE,
+        format!("vol-{}", suffix(hash(&name), 8)),
+    );
+    if provisioner.starts_with("filestore.") {
+        let attributes = json!({"ip": FILESTORE_ADDRESS, "volume": name});
+        volume.set(volume::CSI_ATTRIBUTES, attributes);
     }
-
-    /// Says that a StorageClass cannot provision anything.
-    pub(super) fn parameter_notes(&self, class: &Object) -> Vec<Text> {
-        let Some(name) = self.rejected_parameter(class) else {
-            return Vec::new();
-        };
-        let note = localized!(
-            "パラメーター {RESERVED}{name} は存在しないため、プロビジョニングは失敗する。",
-            "There is no parameter {RESERVED}{name}, so provisioning will fail."
-        );
-        let meant = nearest(name, real_names("parameters"));
-        [note].into_iter().chain(meant.map(suggestion)).collect()
-    }
-
-    fn rejected_parameter<'c>(&self, class: &'c Object) -> Option<&'c str> {
-        let unknown = class
-            .parameters()
-            .find_map(|it| unknown_reserved_name(it.0));
-        unknown.filter(|_| self.has_csi_driver(class.provisioner()))
-    }
-
-    fn check_parameters(&self, class: &Object) -> Result<(), String> {
-        let Some(name) = self.rejected_parameter(class) else {
-            return Ok(());
-        };
-        Err(format!(
-            "failed to strip CSI Parameters of prefixed keys: found unknown parameter key \
-             \"{RESERVED}{name}\" with reserved namespace {RESERVED}"
-        ))
-    }
+    volume.set(volume::CSI_DRIVER, provisioner);
+    platforms::replace_source(&mut volume, &name);
+    volume
 }

@@ -1,99 +1,90 @@
-//! The deprecated reclaim policy `Recycle`, without the pod that does the work.
+//! The deprecated reclaim policy `Recycle`, which the model takes for `Retain`.
 //!
 //! Source: Kubernetes v1.34 `recycleVolumeOperation` in `pkg/controller/volume/persistentvolume`.
+//!
+//! Not modeled: the pod that does the work, and the time that it takes.
 
 use super::Cluster;
-use super::mirror::protects;
+use super::protection::protects;
 use crate::json::JsonExt;
-use crate::objects::{PodExt, VolumeExt, claim, meta, volume};
+use crate::objects::{PodExt, ResourceExt, VolumeExt, claim, meta, volume};
 use crate::runtime::check_nfs;
-use crate::store::{Kind, Notice, Object};
+use crate::store::{Key, Kind, Notice, Object, Store};
 use serde_json::Value;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{Command, VolumeId};
 
-const POLICY: &str = "/spec/persistentVolumeReclaimPolicy";
 const SOURCE: &str = "persistentvolume-controller";
 
-impl Cluster {
-    /// Returns the reclaim policy of a PV that exists. The model takes `Recycle` for `Retain`.
-    #[must_use]
-    pub fn reclaim_policy(&self, name: &str) -> Option<&str> {
-        self.store
-            .get(&Kind::VOLUME.key("", name))?
-            .at(POLICY)
-            .as_str()
-    }
-
-    pub(super) fn sync_recycling(&mut self) {
-        for volume in self.store.active(Kind::VOLUME) {
-            if volume.at(POLICY) == "Recycle"
-                && volume.at(meta::PHASE) == "Released"
-                && volume.claim_uid().is_some()
-                && let Some(id) = self.id(&volume).map(VolumeId::from_index)
-                && !self.is_recycling_blocked(&volume)
-            {
-                self.recycle(id, &volume);
-            }
+pub(super) fn sync(cluster: &mut Cluster) {
+    for volume in cluster.store.select(Kind::VOLUME, is_due) {
+        if let Some(id) = cluster.model.volume_id(&volume)
+            && !is_blocked(&cluster.store, &volume)
+        {
+            recycle(cluster, id, &volume);
         }
     }
+}
 
-    /// Returns whether a pod still uses a PV, or the recycler could not mount it.
-    fn is_recycling_blocked(&self, volume: &Object) -> bool {
-        let spec = &volume["spec"];
-        let claim = Kind::CLAIM.key(
-            spec.text("/claimRef/namespace"),
-            spec.text("/claimRef/name"),
-        );
-        let is_used = self.store.get(&claim).is_none()
-            && self
-                .store
-                .list(Kind::POD)
-                .any(|it| !it.is_finished() && protects(it, &claim));
-        let server = spec.at("/nfs/server").as_str();
-        is_used || server.is_some_and(|it| check_nfs(&self.store, spec, it).is_err())
-    }
+fn is_due(volume: &Object) -> bool {
+    !volume.is_terminating()
+        && volume.reclaim_policy() == "Recycle"
+        && volume.phase() == "Released"
+        && volume.claim_uid().is_some()
+}
 
-    fn recycle(&mut self, id: VolumeId, volume: &Object) {
-        let (key, is_host_path) = (&volume.key, volume.at("/spec/hostPath").is_object());
-        if !is_host_path && volume.at("/spec/nfs").is_null() {
-            let message = "No recycler plugin found for the volume!";
-            self.store.set(
-                key,
-                [
-                    (meta::PHASE, "Failed".into()),
-                    (meta::MESSAGE, message.into()),
-                ],
-            );
-            self.store
-                .record_once(key, Notice::warning(SOURCE, "VolumeFailedRecycle", message));
-            return;
-        }
-        if is_host_path && self.world.nodes().count() > 1 {
-            self.runtime.notes.say(localized!(
-                "Recycle は、PV を使えるすべてのノードで hostPath を空にした。実際には、リサイクラー Pod が動いた 1 台だけが対象になる。",
-                "Recycle has emptied the hostPath on every node that can use the PV. A real recycler pod does so only on the node where it happens to run."
-            ));
-        }
-        self.runtime.scrub(&self.world, id);
-        self.store.record(
-            key,
-            Notice::normal(SOURCE, "VolumeRecycled", "Volume recycled"),
-        );
-        // A PV that its author has reserved for a PVC stays reserved.
-        let uid_only = volume.at(claim::BOUND_BY_CONTROLLER).is_null();
-        let field = if uid_only {
-            volume::CLAIM_UID
-        } else {
-            volume::CLAIM_REF
-        };
-        self.store.set(
-            key,
-            [field, claim::BOUND_BY_CONTROLLER].map(|it| (it, Value::Null)),
-        );
-        self.notify(&Command::ClearClaimRef {
-            volume: id,
-            uid_only,
-        });
+/// Returns whether a pod still uses a PV, or the recycler could not mount it.
+fn is_blocked(store: &Store, volume: &Object) -> bool {
+    let reference = volume.claim_ref();
+    let claim = Kind::CLAIM.key(reference.text("/namespace"), reference.text("/name"));
+    // If there is a new PVC of that name, the pods are its users.
+    let is_used = store.get(&claim).is_none()
+        && store
+            .list(Kind::POD)
+            .any(|pod| !pod.is_finished() && protects(pod, &claim));
+    let server = volume.at("/spec/nfs/server").as_str();
+    is_used || server.is_some_and(|server| check_nfs(store, volume.spec(), server).is_err())
+}
+
+fn recycle(cluster: &mut Cluster, id: VolumeId, volume: &Object) {
+    let is_host_path = volume.spec()["hostPath"].is_object();
+    if !is_host_path && volume.spec()["nfs"].is_null() {
+        return fail(&mut cluster.store, &volume.key);
     }
+    if is_host_path && cluster.model.nodes().count() > 1 {
+        cluster.runtime.notes.say(localized!(
+            "Recycle は、PV を使えるすべてのノードで hostPath を空にした。実際には、リサイクラー Pod が動いた 1 台だけが対象になる。",
+            "Recycle has emptied the hostPath on every node that can use the PV. A real recycler pod does so only on the node where it happens to run."
+        ));
+    }
+    cluster.runtime.scrub(&cluster.model, id);
+    let notice = Notice::normal(SOURCE, "VolumeRecycled", "Volume recycled");
+    cluster.store.record(&volume.key, notice);
+    unbind(cluster, id, volume);
+}
+
+fn fail(store: &mut Store, key: &Key) {
+    let message = "No recycler plugin found for the volume!";
+    let status = [
+        (meta::PHASE, "Failed".into()),
+        (meta::MESSAGE, message.into()),
+    ];
+    store.set(key, status);
+    store.record_once(key, Notice::warning(SOURCE, "VolumeFailedRecycle", message));
+}
+
+/// Makes a PV available again. One that its author has reserved for a PVC stays reserved.
+fn unbind(cluster: &mut Cluster, id: VolumeId, volume: &Object) {
+    let uid_only = volume.at(claim::BOUND_BY_CONTROLLER).is_null();
+    let reference = if uid_only {
+        volume::CLAIM_UID
+    } else {
+        volume::CLAIM_REF
+    };
+    let removed = [reference, claim::BOUND_BY_CONTROLLER].map(|field| (field, Value::Null));
+    cluster.store.set(&volume.key, removed);
+    cluster.model.notify(&Command::ClearClaimRef {
+        volume: id,
+        uid_only,
+    });
 }

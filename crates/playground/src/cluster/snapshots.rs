@@ -1,270 +1,234 @@
-//! The snapshot controller and its CSI sidecar, and the data sources of new volumes. A snapshot is
-//! ready as soon as it can be taken.
+//! The snapshot controller and its CSI sidecar.
 //!
-//! Source: external-snapshotter v8, and `getSnapshotSource` of the external-provisioner.
+//! Source: external-snapshotter v8 `pkg/common-controller` and `pkg/sidecar-controller`.
+//!
+//! Not modeled:
+//! - The time that a snapshot takes. It is ready as soon as it can be taken.
+//! - The finalizers that keep a PVC or a snapshot while it is being copied.
 
-use super::Cluster;
+mod sources;
+
+pub(super) use sources::{check_source, initial_contents};
+
+use super::{Cluster, drivers, machines};
 use crate::json::JsonExt;
-use crate::objects::values::bytes;
-use crate::objects::{ClaimExt, meta, volume};
-use crate::store::{DeleteOptions, Key, Kind, Notice, Object};
+use crate::objects::{ResourceExt, SnapshotExt, VolumeExt, meta, snapshot, volume};
+use crate::runtime::Runtime;
+use crate::store::{DeleteOptions, Kind, Notice, Object, Store};
 use serde_json::{Value, json};
-use tsunagu_model::cluster::{ClaimId, Quantity, VolumeId};
+use tsunagu_model::cluster::Quantity;
 use tsunagu_printer::yaml::timestamp;
-use tsunagu_shell::Inode;
 
 const SOURCE: &str = "snapshot-controller";
-const CONTENT: &str = "/status/boundVolumeSnapshotContentName";
 
-/// Returns the reason of the event with which the controller reports a message.
-fn failure_reason(message: &str) -> &'static str {
-    const REASONS: [(&str, &str); 5] = [
-        ("Failed to set default", "SetDefaultSnapshotClassFailed"),
-        ("Failed to get snapshot class", "GetSnapshotClassFailed"),
-        ("Failed to check", "SnapshotContentCheckandUpdateFailed"),
-        ("VolumeSnapshotContent is missing", "SnapshotContentMissing"),
-        ("VolumeSnapshotContent [", "SnapshotContentMisbound"),
-    ];
-    let found = REASONS.iter().find(|it| message.starts_with(it.0));
-    found.map_or("SnapshotContentCreationFailed", |it| it.1)
+/// Why a snapshot is not ready. The controller tries again in each round.
+struct SnapshotError {
+    /// The reason of the event.
+    reason: &'static str,
+    message: String,
 }
 
-impl Cluster {
-    pub(super) fn sync_snapshots(&mut self) {
-        for snapshot in Vec::from_iter(
-            self.store
-                .list(Kind::SNAPSHOT)
-                .filter(|it| it.at(CONTENT).is_null())
-                .cloned(),
-        ) {
-            let status = self.bind_snapshot(&snapshot).unwrap_or_else(|message| {
-                self.store.record_once(
-                    &snapshot.key,
-                    Notice::warning(SOURCE, failure_reason(&message), &message),
-                );
-                json!({"readyToUse": false, "error": {"message": message}})
-            });
-            self.store.set(&snapshot.key, [(meta::STATUS, status)]);
-        }
-        for content in Vec::from_iter(self.store.list(Kind::SNAPSHOT_CONTENT).cloned()) {
-            let uid = content.text("/spec/volumeSnapshotRef/uid");
-            if content.text("/spec/deletionPolicy") == "Delete"
-                && !uid.is_empty()
-                && self.store.list(Kind::SNAPSHOT).all(|it| it.uid() != uid)
-            {
-                self.store.delete(&content.key, DeleteOptions::default());
-            }
-        }
+impl SnapshotError {
+    fn new(reason: &'static str, message: impl Into<String>) -> SnapshotError {
+        let message = message.into();
+        SnapshotError { reason, message }
     }
 
-    /// Finds or creates the content of a snapshot, and returns the snapshot's status.
-    fn bind_snapshot(&mut self, snapshot: &Object) -> Result<Value, String> {
-        let Key {
-            namespace, name, ..
-        } = &snapshot.key;
-        let content = match snapshot
-            .at("/spec/source/volumeSnapshotContentName")
-            .as_str()
-        {
-            Some(name) => self
-                .store
-                .get(&Kind::SNAPSHOT_CONTENT.key("", name))
-                .cloned()
-                .ok_or("VolumeSnapshotContent is missing")?,
-            None => self.take_snapshot(snapshot)?,
-        };
-        let reference = content.at("/spec/volumeSnapshotRef");
-        if reference["name"] != **name
-            || reference["namespace"] != **namespace
-            || !["", snapshot.uid()].contains(&reference.text("/uid"))
-        {
-            return Err(format!(
-                "VolumeSnapshotContent [{}] is bound to a different snapshot",
-                content.key.name
-            ));
-        }
-        let handle = content
-            .at("/spec/source/snapshotHandle")
-            .as_str()
-            .unwrap_or(content.text("/status/snapshotHandle"));
-        let size = self
-            .runtime
-            .snapshot(handle)
-            .ok_or_else(|| {
-                format!("Failed to check and update snapshot content: snapshot {handle} not found")
-            })?
-            .capacity;
-        let status = json!({"readyToUse": true, "restoreSize": size, "snapshotHandle": handle});
-        self.store.set(
-            &content.key,
-            [
-                ("/spec/volumeSnapshotRef/uid", snapshot.uid().into()),
-                (meta::STATUS, status),
-            ],
-        );
-        let message = format!("Snapshot {namespace}/{name} is ready to use.");
-        self.store.record(
-            &snapshot.key,
-            Notice::normal(SOURCE, "SnapshotReady", message),
-        );
-        Ok(json!({
-            "boundVolumeSnapshotContentName": &*content.key.name,
-            "creationTime": timestamp(self.now()),
-            "readyToUse": true,
-            "restoreSize": Quantity::from_bytes(size).to_string(),
-        }))
+    fn creation(cause: String) -> SnapshotError {
+        let message = format!("Failed to create snapshot content with error {cause}");
+        SnapshotError::new("SnapshotContentCreationFailed", message)
     }
 
-    fn take_snapshot(&mut self, snapshot: &Object) -> Result<Object, String> {
-        let name = snapshot.text("/spec/source/persistentVolumeClaimName");
-        let failed =
-            |reason: String| format!("Failed to create snapshot content with error {reason}");
-        let claim = self
-            .store
-            .get(&snapshot.key.sibling(Kind::CLAIM, name))
-            .ok_or_else(|| failed(format!("persistentvolumeclaim \"{name}\" not found")))?;
-        let volume = self
-            .store
-            .get(&Kind::VOLUME.key("", claim.volume_name().unwrap_or_default()));
-        let volume = volume.cloned().ok_or_else(|| {
-            failed(format!(
-                "the PVC {name} is not yet bound to a PV, will not attempt to take a snapshot"
-            ))
-        })?;
-        let driver = volume.at(volume::CSI_DRIVER);
-        if driver.is_null() {
-            return Err(failed(format!(
-                "cannot find CSI PersistentVolumeSource for volume {}",
-                volume.key.name
-            )));
-        }
-        let is_default = |class: &&Object| {
-            class["driver"] == *driver
-                && class
-                    .text("/metadata/annotations/snapshot.storage.kubernetes.io~1is-default-class")
-                    == "true"
-        };
-        let mut classes = self.store.list(Kind::SNAPSHOT_CLASS);
-        let class = match snapshot.at("/spec/volumeSnapshotClassName").as_str() {
-            Some(name) => classes.find(|it| *it.key.name == *name).ok_or(format!(
+    fn default_class(cause: &str) -> SnapshotError {
+        let message = format!("Failed to set default snapshot class with error {cause}");
+        SnapshotError::new("SetDefaultSnapshotClassFailed", message)
+    }
+}
+
+pub(super) fn sync(cluster: &mut Cluster) {
+    let is_unbound = |snapshot: &Object| snapshot.content_name().is_none();
+    for snapshot in cluster.store.select(Kind::SNAPSHOT, is_unbound) {
+        let status = bind(cluster, &snapshot).unwrap_or_else(|error| {
+            let notice = Notice::warning(SOURCE, error.reason, &error.message);
+            cluster.store.record_once(&snapshot.key, notice);
+            json!({"readyToUse": false, "error": {"message": error.message}})
+        });
+        cluster.store.set(&snapshot.key, [(meta::STATUS, status)]);
+    }
+
+    let store = &mut cluster.store;
+    for content in store.select(Kind::SNAPSHOT_CONTENT, |content| is_orphan(store, content)) {
+        store.delete(&content.key, DeleteOptions::default());
+    }
+}
+
+/// Deletes the data of a VolumeSnapshotContent that has been removed, if its policy says so.
+pub(super) fn reclaim(runtime: &mut Runtime, content: &Object) {
+    if content.is_deleted_with_snapshot() {
+        runtime.delete_snapshot(content.snapshot_handle());
+    }
+}
+
+/// Returns the VolumeSnapshotContent of a snapshot, once it is bound.
+pub(super) fn content_of<'s>(store: &'s Store, snapshot: &Object) -> Option<&'s Object> {
+    store.get(&Kind::SNAPSHOT_CONTENT.key("", snapshot.content_name()?))
+}
+
+/// Returns whether a content has to follow its deleted snapshot.
+fn is_orphan(store: &Store, content: &Object) -> bool {
+    let uid = content.text(snapshot::SNAPSHOT_UID);
+    content.is_deleted_with_snapshot()
+        && !uid.is_empty()
+        && store
+            .list(Kind::SNAPSHOT)
+            .all(|snapshot| snapshot.uid() != uid)
+}
+
+/// Finds or creates the content of a snapshot, and returns the snapshot's status.
+fn bind(cluster: &mut Cluster, snapshot: &Object) -> Result<Value, SnapshotError> {
+    let content = match snapshot
+        .at("/spec/source/volumeSnapshotContentName")
+        .as_str()
+    {
+        Some(name) => existing_content(&cluster.store, snapshot, name)?,
+        None => take(cluster, snapshot)?,
+    };
+    let imported = content.at("/spec/source/snapshotHandle").as_str();
+    let handle = imported.unwrap_or(content.snapshot_handle());
+    let Some(size) = cluster.runtime.snapshot(handle).map(|disk| disk.capacity) else {
+        return Err(SnapshotError::new(
+            "SnapshotContentCheckandUpdateFailed",
+            format!("Failed to check and update snapshot content: snapshot {handle} not found"),
+        ));
+    };
+
+    let status = json!({"readyToUse": true, "restoreSize": size, "snapshotHandle": handle});
+    let fields = [
+        (snapshot::SNAPSHOT_UID, snapshot.uid().into()),
+        (meta::STATUS, status),
+    ];
+    cluster.store.set(&content.key, fields);
+    let key = &snapshot.key;
+    let message = format!("Snapshot {}/{} is ready to use.", key.namespace, key.name);
+    cluster
+        .store
+        .record(key, Notice::normal(SOURCE, "SnapshotReady", message));
+    Ok(json!({
+        "boundVolumeSnapshotContentName": &*content.key.name,
+        "creationTime": timestamp(cluster.now()),
+        "readyToUse": true,
+        "restoreSize": Quantity::from_bytes(size).to_string(),
+    }))
+}
+
+/// Returns a content that was made by hand, if that names the snapshot in turn.
+fn existing_content(store: &Store, snapshot: &Object, name: &str) -> Result<Object, SnapshotError> {
+    let Some(content) = store.get(&Kind::SNAPSHOT_CONTENT.key("", name)) else {
+        let message = "VolumeSnapshotContent is missing";
+        return Err(SnapshotError::new("SnapshotContentMissing", message));
+    };
+    let reference = content.at("/spec/volumeSnapshotRef");
+    let is_own = reference["name"] == *snapshot.key.name
+        && reference["namespace"] == *snapshot.key.namespace
+        && ["", snapshot.uid()].contains(&content.text(snapshot::SNAPSHOT_UID));
+    if !is_own {
+        let message = format!("VolumeSnapshotContent [{name}] is bound to a different snapshot");
+        return Err(SnapshotError::new("SnapshotContentMisbound", message));
+    }
+    Ok(content.clone())
+}
+
+/// Copies the disk of a snapshot's PVC, and returns the new content.
+fn take(cluster: &mut Cluster, snapshot: &Object) -> Result<Object, SnapshotError> {
+    let volume = source_volume(&cluster.store, snapshot).map_err(SnapshotError::creation)?;
+    let driver = volume.csi_driver().unwrap_or_default();
+    let class = find_class(&cluster.store, snapshot, driver)?;
+    check_driver(cluster, &class, driver).map_err(SnapshotError::creation)?;
+
+    let handle = format!("snapshot-{}", snapshot.uid());
+    if let Some(id) = cluster.model.volume_id(&volume) {
+        machines::check_zone(cluster, id).map_err(SnapshotError::creation)?;
+        cluster.runtime.take_snapshot(id, &handle);
+    }
+
+    let class_name = &*class.key.name;
+    let content = json!({
+        "spec": {
+            "deletionPolicy": class["deletionPolicy"],
+            "driver": driver,
+            "source": {"volumeHandle": volume.at(volume::CSI_HANDLE)},
+            "volumeSnapshotClassName": class_name,
+            "volumeSnapshotRef": {
+                "kind": Kind::SNAPSHOT.name(),
+                "name": &*snapshot.key.name,
+                "namespace": &*snapshot.key.namespace,
+            },
+        },
+        "status": {"snapshotHandle": handle},
+    });
+    let key = Kind::SNAPSHOT_CONTENT.key("", &format!("snapcontent-{}", snapshot.uid()));
+    cluster
+        .store
+        .set(&snapshot.key, [(snapshot::CLASS_NAME, class_name.into())]);
+    Ok(cluster.store.create(&key, content))
+}
+
+/// Returns the CSI volume of a snapshot's PVC, or the controller's words for why there is none.
+fn source_volume(store: &Store, snapshot: &Object) -> Result<Object, String> {
+    let name = snapshot.text("/spec/source/persistentVolumeClaimName");
+    let Some(claim) = store.get(&snapshot.key.sibling(Kind::CLAIM, name)) else {
+        return Err(format!("persistentvolumeclaim \"{name}\" not found"));
+    };
+    match store.volume_of(claim) {
+        Some(volume) if volume.csi_driver().is_some() => Ok(volume.clone()),
+        Some(volume) => Err(format!(
+            "cannot find CSI PersistentVolumeSource for volume {}",
+            volume.key.name
+        )),
+        None => Err(format!(
+            "the PVC {name} is not yet bound to a PV, will not attempt to take a snapshot"
+        )),
+    }
+}
+
+/// Returns the VolumeSnapshotClass that a snapshot names, or else the default one of its driver.
+fn find_class(store: &Store, snapshot: &Object, driver: &str) -> Result<Object, SnapshotError> {
+    if let Some(name) = snapshot.at(snapshot::CLASS_NAME).as_str() {
+        let class = store.get(&Kind::SNAPSHOT_CLASS.key("", name));
+        return class.cloned().ok_or_else(|| {
+            let message = format!(
                 "Failed to get snapshot class with error \
                  volumesnapshotclass.snapshot.storage.k8s.io \"{name}\" not found"
-            ))?,
-            None if classes.clone().filter(is_default).count() > 1 => {
-                return Err(
-                    "Failed to set default snapshot class with error several default \
-                            snapshot classes were found"
-                        .into(),
-                );
-            }
-            None => classes.find(is_default).ok_or(
-                "Failed to set default snapshot class with error cannot find default snapshot \
-                 class",
-            )?,
-        };
-        let class = class.clone();
-        drop(classes);
-        if class["driver"] != *driver {
-            return Err(failed(format!(
-                "the driver {} of the snapshot class is not the volume's driver {driver}",
-                class["driver"]
-            )));
-        }
-        if !self.has_driver(driver.text("")) {
-            return Err(failed(format!("the driver {driver} does not run")));
-        }
-        let handle = format!("snapshot-{}", snapshot.uid());
-        if let Some(id) = self.id(&volume).map(VolumeId::from_index) {
-            self.check_zone(id).map_err(failed)?;
-            self.runtime.take_snapshot(id, &handle);
-        }
-        self.store.set(
-            &snapshot.key,
-            [("/spec/volumeSnapshotClassName", (*class.key.name).into())],
-        );
-        Ok(self.store.create(
-            &Kind::SNAPSHOT_CONTENT.key("", &format!("snapcontent-{}", snapshot.uid())),
-            json!({
-                "spec": {
-                    "deletionPolicy": class["deletionPolicy"],
-                    "driver": driver,
-                    "source": {"volumeHandle": volume.at(volume::CSI_HANDLE)},
-                    "volumeSnapshotClassName": &*class.key.name,
-                    "volumeSnapshotRef": {
-                        "kind": Kind::SNAPSHOT.name(),
-                        "name": &*snapshot.key.name,
-                        "namespace": &*snapshot.key.namespace,
-                    },
-                },
-                "status": {"snapshotHandle": handle},
-            }),
+            );
+            SnapshotError::new("GetSnapshotClassFailed", message)
+        });
+    }
+
+    let is_default = |class: &Object| {
+        let annotation = class.annotation("snapshot.storage.kubernetes.io/is-default-class");
+        class["driver"] == driver && annotation == Some("true")
+    };
+    match &store.select(Kind::SNAPSHOT_CLASS, is_default)[..] {
+        [class] => Ok(class.clone()),
+        [] => Err(SnapshotError::default_class(
+            "cannot find default snapshot class",
+        )),
+        _ => Err(SnapshotError::default_class(
+            "several default snapshot classes were found",
+        )),
+    }
+}
+
+/// Fails unless the driver of a volume is that of the class, and runs.
+fn check_driver(cluster: &Cluster, class: &Object, driver: &str) -> Result<(), String> {
+    let (own, quoted) = (&class["driver"], json!(driver));
+    if *own != quoted {
+        Err(format!(
+            "the driver {own} of the snapshot class is not the volume's driver {quoted}"
         ))
-    }
-
-    /// Returns the VolumeSnapshotContent that a PVC is restored from.
-    fn restored_content(&self, claim: &Object) -> Result<&Object, String> {
-        let name = claim.data_source().text("/name");
-        let snapshot = self.store.get(&claim.key.sibling(Kind::SNAPSHOT, name));
-        let snapshot = snapshot.ok_or(format!(
-            "error getting snapshot {name} from api server: \
-             volumesnapshots.snapshot.storage.k8s.io \"{name}\" not found"
-        ))?;
-        self.store
-            .get(&Kind::SNAPSHOT_CONTENT.key("", snapshot.text(CONTENT)))
-            .ok_or(format!("snapshot {name} is not Ready"))
-    }
-
-    pub(super) fn check_restore(&self, claim: &Object, class: &Object) -> Result<(), String> {
-        // The model checks a clone otherwise.
-        if claim.data_source()["kind"] != "VolumeSnapshot" {
-            return self
-                .cloned_volume(claim)
-                .map_or(Ok(()), |it| self.check_zone(it));
-        }
-        let content = self.restored_content(claim)?;
-        let name = claim.data_source().text("/name");
-        let requested = Quantity::parse(claim.text("/spec/resources/requests/storage"))
-            .map_or(0, |it| bytes(&it));
-        let size = content.count("/status/restoreSize");
-        if *content.at("/spec/driver") != class["provisioner"] {
-            return Err(format!(
-                "snapshot {name} is handled by a different CSI driver than requested by \
-                 StorageClass {}",
-                class.key.name
-            ));
-        }
-        if requested < size {
-            return Err(format!(
-                "requested volume size {requested} is less than the size {size} for the source \
-                 snapshot {name}"
-            ));
-        }
+    } else if !drivers::runs(&cluster.model, driver) {
+        Err(format!("the driver {quoted} does not run"))
+    } else {
         Ok(())
-    }
-
-    /// Returns the files with which the volume of a PVC is provisioned, if it has a data source.
-    pub(super) fn initial_contents(&self, claim: &Object) -> Option<Inode> {
-        let source = claim.data_source();
-        if source["kind"] == "VolumeSnapshot" {
-            return self
-                .runtime
-                .snapshot(
-                    self.restored_content(claim)
-                        .ok()?
-                        .text("/status/snapshotHandle"),
-                )?
-                .get("/")
-                .cloned();
-        }
-        self.contents(self.cloned_volume(claim)?).cloned()
-    }
-
-    /// Returns the volume of the PVC that another one is cloned from.
-    fn cloned_volume(&self, claim: &Object) -> Option<VolumeId> {
-        let name = claim.data_source().get("name")?.text("");
-        let original = self.store.get(&claim.key.sibling(Kind::CLAIM, name))?;
-        self.world
-            .claim(ClaimId::from_index(self.id(original)?))?
-            .volume
     }
 }

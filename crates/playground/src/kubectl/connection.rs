@@ -137,7 +137,7 @@ impl Kubectl<'_, '_> {
             input.data.append(&self.call.input.take(u64::MAX));
             input.is_closed = self.call.input.is_closed;
         }
-        self.cluster.touch();
+        self.cluster.activity.touch();
         if self.client.connections.get(self.depth) != Some(&id) {
             self.client.connections.truncate(self.depth);
             self.client.connections.push(id);

@@ -13,7 +13,6 @@ use crate::objects::{PodExt, PodSpecExt, ResourceExt, ServiceExt, WorkloadExt};
 use crate::runtime::{Place, node_address};
 use crate::store::{Kind, Object};
 use serde_json::Value;
-use tsunagu_model::cluster::PodId;
 
 /// Which container of a pod a command means.
 #[derive(Clone, Copy)]
@@ -69,7 +68,7 @@ impl Kubectl<'_, '_> {
                  (\"{name}\")"
             )));
         }
-        self.cluster.touch();
+        self.cluster.activity.touch();
         Ok(place)
     }
 
@@ -118,7 +117,7 @@ impl Kubectl<'_, '_> {
             Error::server("BadRequest", message)
         };
         let world = self.cluster.world();
-        let id = PodId::from_index(self.cluster.id(pod).ok_or_else(unassigned)?);
+        let id = self.cluster.pod_id(pod).ok_or_else(unassigned)?;
         let node_id = world
             .pod(id)
             .and_then(|pod| pod.node_id())

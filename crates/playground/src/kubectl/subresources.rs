@@ -102,7 +102,7 @@ impl Kubectl<'_, '_> {
             )));
         }
 
-        self.cluster.begin_change();
+        self.cluster.activity.begin_request();
         self.cluster
             .store
             .set(&old.key, [(meta::STATUS, status.clone())]);

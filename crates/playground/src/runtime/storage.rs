@@ -93,7 +93,7 @@ impl Runtime {
     }
 
     /// Returns the PVs that stand for a disk, or once did. One that is imported again has several.
-    pub(super) fn volumes_on(&self, disk: &str) -> impl Iterator<Item = VolumeId> {
+    pub(crate) fn volumes_on(&self, disk: &str) -> impl Iterator<Item = VolumeId> {
         self.sources
             .iter()
             .filter(move |(_, source)| source.disk().is_some_and(|name| **name == *disk))

@@ -85,7 +85,7 @@ impl Terminal {
     fn write_edited(&mut self, file: &EditedFile, text: &str) -> Result<(), Errno> {
         // The file may be on a volume, where a container is waiting for it.
         let cluster = &mut self.cluster;
-        cluster.touch();
+        cluster.activity.touch();
         cluster.with_files(file.place, &file.environment, |files| {
             files.write(&file.path, &text.into())
         })

@@ -21,7 +21,7 @@ impl Terminal {
     /// A [`Session`](crate::Session) takes these steps itself, because it keeps the state before
     /// the clock catches up.
     pub(crate) fn perform(&mut self, input: &Input) -> Output {
-        let earlier_changes = self.cluster.changes();
+        let earlier_changes = self.cluster.activity.changes();
         let mut output = self.receive(input);
         if !matches!(input, Input::Save(..)) {
             self.catch_up_if_changed(earlier_changes);
@@ -42,9 +42,9 @@ impl Terminal {
     }
 
     /// Runs the cluster through the steps that follow each other closely, unless its
-    /// [count of changes](crate::Cluster::changes) is still `earlier_changes`.
+    /// count of changes is still `earlier_changes`.
     pub(crate) fn catch_up_if_changed(&mut self, earlier_changes: usize) {
-        if self.cluster.changes() != earlier_changes {
+        if self.cluster.activity.changes() != earlier_changes {
             self.with_work_limit(|terminal| terminal.cluster.catch_up());
         }
     }
@@ -68,9 +68,9 @@ impl Terminal {
     fn type_lines(&mut self, text: &str) -> Output {
         let mut output = Output::default();
         let mut lines = text.strip_suffix('\n').unwrap_or(text).split('\n');
-        let mut changes = self.cluster.changes();
+        let mut changes = self.cluster.activity.changes();
         for line in lines.by_ref() {
-            let earlier_changes = std::mem::replace(&mut changes, self.cluster.changes());
+            let earlier_changes = std::mem::replace(&mut changes, self.cluster.activity.changes());
             self.catch_up_if_changed(earlier_changes);
 
             self.transact(&mut output, |terminal, output| {
@@ -175,7 +175,7 @@ impl Terminal {
     ) {
         let before = self.clone();
         let printed_before = output.text.len();
-        self.cluster.is_new_line = true;
+        self.cluster.activity.begin_line();
 
         match action(self, output) {
             Err(Error::NotSimulated(subject)) => {

@@ -51,7 +51,7 @@ pub(super) fn run(cluster: &mut Cluster, call: &mut Call<'_>) -> Result {
         return Ok(());
     };
     // Nobody reaches a switch before the controllers have acted on the command before it.
-    if !cluster.is_new_line {
+    if !cluster.activity.is_new_line() {
         cluster.catch_up();
     }
 
@@ -62,8 +62,7 @@ pub(super) fn run(cluster: &mut Cluster, call: &mut Call<'_>) -> Result {
         Sim::Disconnect(domains) => (Switching::Cut(Supply::Network), domains),
         Sim::Connect(domains) => (Switching::Restore(Supply::Network), domains),
         Sim::FailDriver | Sim::RepairDriver => {
-            cluster.begin_change();
-            cluster.is_driver_failing = matches!(command, Sim::FailDriver);
+            cluster.set_driver_failing(matches!(command, Sim::FailDriver));
             return Ok(());
         }
     };

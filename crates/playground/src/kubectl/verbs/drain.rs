@@ -121,9 +121,9 @@ impl Kubectl<'_, '_> {
             if !args.disable_eviction {
                 self.print(format!("evicting pod {}", namespaced_name(&pod)));
             }
-            if let Some(index) = self.cluster.id(&pod) {
+            if let Some(id) = self.cluster.pod_id(&pod) {
                 remaining.push(DrainedPod {
-                    id: PodId::from_index(index),
+                    id,
                     pod,
                     is_reported: false,
                 });

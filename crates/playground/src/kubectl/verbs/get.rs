@@ -146,7 +146,7 @@ impl Kubectl<'_, '_> {
             scope.keys.contains(key)
                 || (scope.kinds.contains(&key.kind) && self.is_in_namespace(targets, key))
         };
-        let recent = self.cluster.recent_changes.iter();
+        let recent = self.cluster.activity.recent_writes().iter();
         let changes: Vec<_> = recent
             .filter(|change| is_watched(&change.object.key))
             .collect();

@@ -10,7 +10,6 @@ use crate::objects::{ResourceExt, ServiceExt};
 use crate::runtime::{Place, target_port};
 use crate::store::{Kind, Object};
 use tsunagu_i18n::localized;
-use tsunagu_model::cluster::PodId;
 
 impl Kubectl<'_, '_> {
     pub(super) fn port_forward(&mut self, operand: &str, ports: &str) -> Result {
@@ -24,8 +23,8 @@ impl Kubectl<'_, '_> {
         };
         let pod = self.find_pod(operand)?;
         let remote = self.pod_port(operand, &pod, remote.into())?;
-        let id = match (self.cluster.id(&pod), pod.phase()) {
-            (Some(id), "Running") => PodId::from_index(id),
+        let id = match (self.cluster.pod_id(&pod), pod.phase()) {
+            (Some(id), "Running") => id,
             (_, phase) => {
                 return Err(Error::client(format!(
                     "unable to forward port because pod is not running. Current status={phase}"
@@ -33,7 +32,7 @@ impl Kubectl<'_, '_> {
             }
         };
 
-        self.cluster.touch();
+        self.cluster.activity.touch();
         let forwarded = &mut self.cluster.runtime.forwarded_ports;
         forwarded.insert(local.into(), (id, remote));
         self.print(format!("Forwarding from 127.0.0.1:{local} -> {remote}"));

@@ -11,7 +11,6 @@ use crate::objects::{PodSpecExt, ResourceExt};
 use crate::runtime::Place;
 use crate::store::{Kind, Object};
 use serde_json::{Value, json};
-use tsunagu_model::cluster::PodId;
 use tsunagu_model::time::Millis;
 
 /// The default of `--pod-running-timeout`.
@@ -41,12 +40,12 @@ impl Kubectl<'_, '_> {
 
     /// Waits for the first container of a new pod, and connects to its command.
     fn attach_when_started(&mut self, pod: Object, args: &Run) -> Result {
-        let Some(id) = self.cluster.id(&pod) else {
+        let Some(id) = self.cluster.pod_id(&pod) else {
             return Ok(());
         };
         // `--overrides` can add init containers, which are numbered first.
         let index = pod.spec().init_containers().len();
-        let place = Place::Container(PodId::from_index(id), index);
+        let place = Place::Container(id, index);
         self.wait_until(Some(START_TIMEOUT), |kubectl| {
             let container = kubectl.cluster.runtime.container(place);
             Ok(container.is_some_and(|container| container.has_started()))

@@ -143,6 +143,7 @@ fn the_fields_of_the_accessors_exist_in_their_kinds() {
         ("node", "Node"),
         ("pod", "Pod PodSpec"),
         ("service", "Service"),
+        ("snapshot", "VolumeSnapshot VolumeSnapshotContent"),
         ("volume", "PersistentVolume"),
         ("workload", "ControllerRevision Deployment StatefulSet"),
     ] {

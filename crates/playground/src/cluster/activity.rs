@@ -1,0 +1,100 @@
+//! Keeps track of what users have done, for the controllers, for `kubectl get --watch` and for undo.
+
+use super::Cluster;
+use crate::placement::WORKSTATION;
+use crate::store::Change;
+
+/// How many changes a watch can look back.
+const WATCHED_CHANGES: usize = 1_000;
+
+#[derive(Clone)]
+pub(crate) struct Activity {
+    /// The number of times that a user may have changed something.
+    changes: usize,
+    /// Those of the `changes` that are requests to the API server or to `sim`.
+    requests: usize,
+    /// Whether there has been one since the controllers last ran.
+    is_unseen: bool,
+    /// Whether the current command line has not made a request yet.
+    is_new_line: bool,
+    /// The writes to the store since the start of the last command line that made a request.
+    recent_writes: Vec<Change>,
+}
+
+impl Default for Activity {
+    fn default() -> Activity {
+        Activity {
+            changes: 0,
+            requests: 0,
+            // The controllers have not seen a new cluster.
+            is_unseen: true,
+            is_new_line: false,
+            recent_writes: Vec::new(),
+        }
+    }
+}
+
+impl Activity {
+    pub(crate) fn begin_line(&mut self) {
+        self.is_new_line = true;
+    }
+
+    /// Returns whether the current command line has not made a request yet.
+    pub(crate) fn is_new_line(&self) -> bool {
+        self.is_new_line
+    }
+
+    /// Must precede every request by a user, after which all controllers look at everything again.
+    pub(crate) fn begin_request(&mut self) {
+        if std::mem::take(&mut self.is_new_line) {
+            self.recent_writes.clear();
+        }
+        self.requests += 1;
+        self.touch();
+    }
+
+    /// Must precede whatever lets a user change files or processes, which a watch does not show.
+    pub(crate) fn touch(&mut self) {
+        self.changes += 1;
+        self.is_unseen = true;
+    }
+
+    /// Returns a number that grows whenever a user may have changed something.
+    pub(crate) fn changes(&self) -> usize {
+        self.changes
+    }
+
+    /// Returns whether a user has written to the API server or used `sim` since an earlier state.
+    pub(crate) fn has_requests_since(&self, earlier: &Activity) -> bool {
+        self.requests != earlier.requests
+    }
+
+    /// Returns the writes that the last request has led to, oldest first. The clock has run on by
+    /// the time that a reader starts a watch, which would otherwise show nothing.
+    pub(crate) fn recent_writes(&self) -> &[Change] {
+        &self.recent_writes
+    }
+
+    pub(super) fn add_writes(&mut self, writes: Vec<Change>) {
+        self.recent_writes.extend(writes);
+        let excess = self.recent_writes.len().saturating_sub(WATCHED_CHANGES);
+        self.recent_writes.drain(..excess);
+    }
+
+    /// Returns whether a user may have changed something since the last call.
+    pub(super) fn take_unseen(&mut self) -> bool {
+        std::mem::take(&mut self.is_unseen)
+    }
+}
+
+impl Cluster {
+    /// Returns whether a user has changed an object, a machine or a file since an earlier state.
+    pub(crate) fn is_changed_since(&self, before: &Cluster) -> bool {
+        let (now, then) = (&self.runtime, &before.runtime);
+        // Containers write by themselves too, which counts only if a user has been inside one.
+        let has_connected = self.activity.changes != before.activity.changes;
+        self.activity.has_requests_since(&before.activity)
+            || now.disks.get(WORKSTATION) != then.disks.get(WORKSTATION)
+            || (has_connected && (now.disks != then.disks || now.servers().ne(then.servers())))
+    }
+}

@@ -1,0 +1,91 @@
+//! Mirrors PVCs: their binding, their size and their removal.
+
+use super::{ModelStep, fields_of, release};
+use crate::cluster::Cluster;
+use crate::cluster::protection::CLAIM_PROTECTION;
+use crate::json::{JsonExt, non_empty};
+use crate::objects::{ClaimExt, ResourceExt, claim, meta};
+use crate::store::{DeleteOptions, Kind, Object};
+use serde_json::Value;
+use std::collections::BTreeSet;
+use tsunagu_model::cluster::{Claim, ClaimId, World};
+
+/// Returns whether a condition of a PVC is one that the controllers leave alone.
+pub(crate) fn is_custom_condition(condition: &Value) -> bool {
+    let name = condition.text("/type");
+    !name.contains("Resiz") && !name.contains("Modify")
+}
+
+pub(super) fn mirror(cluster: &mut Cluster, step: &ModelStep<'_>) {
+    // The status of a PVC also shows fields of its PV.
+    let with_changed_volume: BTreeSet<ClaimId> = super::volumes::changed(step)
+        .filter_map(|(_, volume)| volume.claim)
+        .collect();
+    for (id, claim) in step.new.claims() {
+        let old = step.old.and_then(|old| old.claim(id));
+        if old != Some(claim) || with_changed_volume.contains(&id) {
+            grow_disk(cluster, old, claim);
+            mirror_claim(cluster, step, id, claim);
+        }
+    }
+}
+
+/// Gives the files more room once the model has finished an expansion.
+fn grow_disk(cluster: &mut Cluster, old: Option<&Claim>, claim: &Claim) {
+    if let (Some(volume), Some(size)) = (claim.volume, &claim.capacity)
+        && let Some(old_size) = old.and_then(|old| old.capacity.as_ref())
+        && old_size != size
+    {
+        cluster.runtime.resize(volume, size);
+    }
+}
+
+fn mirror_claim(cluster: &mut Cluster, step: &ModelStep<'_>, id: ClaimId, claim: &Claim) {
+    let Some(object) = cluster.model.claim_object(&cluster.store, id) else {
+        return;
+    };
+    if claim.removed {
+        return release(&mut cluster.store, &object.key, CLAIM_PROTECTION);
+    }
+    if claim.deletion_requested_at.is_some() {
+        cluster.store.delete(&object.key, DeleteOptions::default());
+    }
+
+    let mut printed = step.print(Kind::CLAIM, &object.key.namespace, &claim.spec.name);
+    complete_status(&mut printed, &object, claim, step.new);
+    let owned = [
+        claim::SELECTED_NODE,
+        claim::CLASS_NAME,
+        claim::VOLUME_NAME,
+        meta::STATUS,
+    ];
+    let mut fields = fields_of(&printed, &owned);
+    // These two are never removed.
+    if let Some(completed) = printed.at(claim::BIND_COMPLETED).as_str() {
+        fields.push((claim::BIND_COMPLETED, completed.into()));
+    }
+    if object.volume_name().is_none() && printed.volume_name().is_some() {
+        fields.push((claim::BOUND_BY_CONTROLLER, "yes".into()));
+    }
+    cluster.store.set(&object.key, fields);
+}
+
+/// Adds to a printed status what only the `object` or the PV knows.
+fn complete_status(printed: &mut Value, object: &Object, claim: &Claim, world: &World) {
+    let custom = object
+        .conditions()
+        .iter()
+        .filter(|condition| is_custom_condition(condition));
+    let conditions = non_empty(custom.chain(printed.conditions()).cloned());
+    printed.set(meta::CONDITIONS, conditions);
+
+    if let Some(volume) = claim.volume.and_then(|id| world.volume(id))
+        && printed.phase() == "Bound"
+    {
+        let modes = volume.spec.access_modes.iter().map(|mode| mode.as_str());
+        printed.set("/status/accessModes", modes.collect::<Value>());
+    } else if object.at(claim::BIND_COMPLETED).is_string() {
+        // That includes an exported PVC, which claims to have been bound.
+        printed.set(meta::PHASE, "Lost");
+    }
+}

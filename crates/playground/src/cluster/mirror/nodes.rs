@@ -1,0 +1,62 @@
+//! Mirrors nodes, and adds what their kubelets would report about the machines.
+
+use super::{ModelStep, fields_of};
+use crate::cluster::Cluster;
+use crate::json::JsonExt;
+use crate::objects::values::format_resource;
+use crate::objects::{ResourceExt, meta, node};
+use crate::runtime::{NODE_RESOURCES, VERSION, node_address};
+use crate::store::Kind;
+use serde_json::{Value, json};
+use tsunagu_model::cluster::Node;
+use tsunagu_model::names::NodeId;
+
+pub(super) fn mirror(cluster: &mut Cluster, step: &ModelStep<'_>) {
+    for (id, node) in step.new.nodes() {
+        let old = step.old.and_then(|old| old.node(id));
+        if old == Some(node) {
+            continue;
+        }
+        // The status of a pod depends on these, although the model's pod does not.
+        let health = |node: &Node| (node.is_reachable(), node.is_ready());
+        if old.is_some_and(|old| health(old) != health(node)) {
+            for pod in &node.pods {
+                cluster.runtime.mark_dirty(*pod);
+            }
+        }
+        if node.removed_at.is_none() {
+            let mut printed = step.print(Kind::NODE, "", &node.spec.name);
+            describe_machine(&mut printed, id);
+            write(cluster, printed);
+        }
+    }
+}
+
+fn describe_machine(node: &mut Value, id: NodeId) {
+    let addresses = json!([{"type": "InternalIP", "address": node_address(id.index())}]);
+    let capacity: Value = NODE_RESOURCES
+        .into_iter()
+        .map(|(name, amount)| (name, format_resource(amount * 1000)))
+        .collect();
+    node.set("/status/addresses", addresses);
+    node.set("/status/nodeInfo/kubeletVersion", VERSION);
+    node.set("/status/allocatable", capacity.clone());
+    node.set("/status/capacity", capacity);
+}
+
+/// Updates the Node object, or registers it if there is none.
+fn write(cluster: &mut Cluster, mut printed: Value) {
+    let key = Kind::NODE.key("", printed.name());
+    let Some(old) = cluster.store.get(&key) else {
+        cluster.add(&key, printed);
+        return;
+    };
+    // As in a real cluster, a heartbeat alone does not change the object.
+    let heartbeat = printed.at(node::HEARTBEAT).clone();
+    printed.set(node::HEARTBEAT, old.at(node::HEARTBEAT).clone());
+    if printed.status() != old.status() {
+        printed.set(node::HEARTBEAT, heartbeat);
+    }
+    let fields = fields_of(&printed, &[meta::SPEC, meta::STATUS]);
+    cluster.store.set(&key, fields);
+}

@@ -1,0 +1,101 @@
+//! Mirrors PVs: the new ones of a provisioner, their binding, their size and their removal.
+
+use super::{ModelStep, fields_of, release};
+use crate::cluster::protection::VOLUME_PROTECTION;
+use crate::cluster::{Cluster, platforms, provisioner, snapshots};
+use crate::json::JsonExt;
+use crate::objects::{ResourceExt, VolumeExt, claim, meta, volume};
+use crate::store::{DeleteOptions, Kind, Object};
+use serde_json::{Value, json};
+use tsunagu_model::cluster::{Volume, VolumeId};
+
+pub(super) fn changed<'a>(step: &ModelStep<'a>) -> impl Iterator<Item = (VolumeId, &'a Volume)> {
+    let old = step.old;
+    let volumes = step.new.volumes();
+    volumes.filter(move |(id, volume)| old.and_then(|old| old.volume(*id)) != Some(volume))
+}
+
+pub(super) fn mirror(cluster: &mut Cluster, step: &ModelStep<'_>) {
+    for (id, volume) in changed(step) {
+        let printed = step.print(Kind::VOLUME, "", &volume.spec.name);
+        mirror_volume(cluster, id, volume, printed);
+    }
+}
+
+fn mirror_volume(cluster: &mut Cluster, id: VolumeId, volume: &Volume, printed: Value) {
+    let claim = volume.claim;
+    let claim = claim.and_then(|claim| cluster.model.claim_object(&cluster.store, claim));
+    let object = match cluster.model.volume_object(&cluster.store, id) {
+        Some(object) => {
+            add_storage(cluster, id, &object, claim.as_ref());
+            object
+        }
+        None if volume.exists() => provision(cluster, id, printed.clone(), claim.as_ref()),
+        None => return,
+    };
+    if !volume.exists() {
+        return release(&mut cluster.store, &object.key, VOLUME_PROTECTION);
+    }
+    if volume.deletion_requested_at.is_some() {
+        cluster.store.delete(&object.key, DeleteOptions::default());
+    }
+
+    let mut fields = size_and_status(printed, &object);
+    if let Some(claim) = claim.filter(|claim| !refers_to(&object, claim)) {
+        if object.claim_ref().is_null() {
+            let annotation = (claim::BOUND_BY_CONTROLLER, "yes".into());
+            cluster.store.set(&object.key, [annotation]);
+        }
+        fields.push((volume::CLAIM_REF, reference_to(&claim)));
+    }
+    cluster.store.set(&object.key, fields);
+}
+
+/// Creates the object and the storage of a PV that the model has provisioned for a PVC.
+fn provision(
+    cluster: &mut Cluster,
+    id: VolumeId,
+    printed: Value,
+    claim: Option<&Object>,
+) -> Object {
+    let key = Kind::VOLUME.key("", printed.name());
+    let manifest = provisioner::complete_volume(&cluster.store, printed);
+    let object = cluster.add(&key, manifest);
+    add_storage(cluster, id, &object, claim);
+    cluster.runtime.create_directory(&cluster.model, id);
+    platforms::note_differences(&mut cluster.runtime.notes, &object);
+    object
+}
+
+/// Makes sure that the runtime knows a PV. A new disk starts with the data source of its PVC.
+fn add_storage(cluster: &mut Cluster, id: VolumeId, object: &Object, claim: Option<&Object>) {
+    let contents = claim.and_then(|claim| snapshots::initial_contents(cluster, claim));
+    cluster
+        .runtime
+        .add_volume(&cluster.model, id, object, contents);
+}
+
+fn size_and_status(mut printed: Value, object: &Object) -> Vec<(&'static str, Value)> {
+    // The controller never writes the reason, and the message only with a new phase.
+    printed.set_default(meta::REASON, object.at(meta::REASON).clone());
+    if printed.phase() == object.phase() {
+        printed.set_default(meta::MESSAGE, object.at(meta::MESSAGE).clone());
+    }
+    fields_of(&printed, &[volume::CAPACITY, meta::STATUS])
+}
+
+/// Returns whether a PV has the complete reference to a PVC, as the controller writes it.
+fn refers_to(volume: &Object, claim: &Object) -> bool {
+    volume.claim_uid() == Some(claim.uid()) && !volume.claim_ref()["kind"].is_null()
+}
+
+fn reference_to(claim: &Object) -> Value {
+    json!({
+        "apiVersion": "v1",
+        "kind": Kind::CLAIM.name(),
+        "name": &*claim.key.name,
+        "namespace": &*claim.key.namespace,
+        "resourceVersion": claim.at(meta::RESOURCE_VERSION),
+        "uid": claim.uid(),
+    })
+}

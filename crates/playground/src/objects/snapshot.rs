@@ -1,0 +1,31 @@
+//! VolumeSnapshots, and the VolumeSnapshotContents that are to them what a PV is to a PVC.
+//!
+//! Source: external-snapshotter v8 `client/apis/volumesnapshot/v1/types.go`.
+
+use super::ResourceExt;
+use serde_json::Value;
+
+/// The VolumeSnapshotClass, in both kinds.
+pub(crate) const CLASS_NAME: &str = "/spec/volumeSnapshotClassName";
+/// The UID of the VolumeSnapshot that a content is bound to.
+pub(crate) const SNAPSHOT_UID: &str = "/spec/volumeSnapshotRef/uid";
+
+/// Reads a VolumeSnapshot or a VolumeSnapshotContent.
+pub(crate) trait SnapshotExt: ResourceExt {
+    /// Returns the content of a snapshot, once it is bound.
+    fn content_name(&self) -> Option<&str> {
+        self.at("/status/boundVolumeSnapshotContentName").as_str()
+    }
+
+    /// Returns the name by which the driver knows a content, or `""` until that is ready.
+    fn snapshot_handle(&self) -> &str {
+        self.text("/status/snapshotHandle")
+    }
+
+    /// Returns whether a content goes with its snapshot, and its data with the content.
+    fn is_deleted_with_snapshot(&self) -> bool {
+        self.text("/spec/deletionPolicy") == "Delete"
+    }
+}
+
+impl SnapshotExt for Value {}
