@@ -1,8 +1,12 @@
 //! Converts valid objects, with their defaults, to the specs of the model.
+//!
+//! The model never hears of a field that is not read here. [`mirror`](super::mirror) is the way
+//! back.
 
 use super::platforms::standard_label;
-use crate::json::{JsonExt, plain};
+use crate::json::JsonExt;
 use crate::objects::selector::{labels_in, requirements};
+use crate::objects::values::quantity;
 use crate::objects::volume::csi_source;
 use crate::objects::{
     ClaimExt, ClassExt, PodExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt, WorkloadExt, meta,
@@ -20,34 +24,6 @@ use tsunagu_model::cluster::{
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
-
-fn optional_name(text: &str) -> Option<Name> {
-    (!text.is_empty()).then(|| Name::new_unchecked(text))
-}
-
-fn size(value: &Value) -> Quantity {
-    Quantity::parse(&plain(value)).unwrap_or(Quantity::from_bytes(0))
-}
-
-fn access_modes(object: &Value) -> AccessModes {
-    let mut modes = AccessMode::ALL.to_vec();
-    modes.retain(|mode| {
-        object
-            .items("/spec/accessModes")
-            .iter()
-            .any(|it| it == mode.as_str())
-    });
-    AccessModes::from_slice(&modes)
-}
-
-/// The model retains a volume until the adapter recycles it.
-fn reclaim_policy(text: &str) -> ReclaimPolicy {
-    if matches!(text, "Retain" | "Recycle") {
-        ReclaimPolicy::Retain
-    } else {
-        ReclaimPolicy::Delete
-    }
-}
 
 /// Returns the number that a pod shares with those from which the scheduler spreads it.
 pub(super) fn workload(pod: &Object, store: &Store) -> Option<u32> {
@@ -95,63 +71,75 @@ pub(super) fn claim(object: &Object) -> ClaimSpec {
     }
 }
 
+/// A PV without a CSI source, such as a local one, gets a driver that does nothing.
 pub(super) fn volume(object: &Object) -> VolumeSpec {
-    let csi = csi_source(&object["spec"]).unwrap_or_default();
-    let term = |it: &Value| NodeSelectorTerm {
-        expressions: requirements(it),
-        has_match_fields: !it.items("/matchFields").is_empty(),
-    };
-    let terms = object
-        .at("/spec/nodeAffinity/required/nodeSelectorTerms")
-        .as_array();
+    let csi = csi_source(object.spec()).unwrap_or_default();
+    let handle = csi["volumeHandle"].as_str().unwrap_or(&object.key.name);
     VolumeSpec {
         name: Name::new_unchecked(&object.key.name),
         driver: Name::new_unchecked(csi["driver"].as_str().unwrap_or(NO_PROVISIONER)),
-        handle: csi["volumeHandle"]
-            .as_str()
-            .unwrap_or(&object.key.name)
-            .into(),
+        handle: handle.into(),
         class: object.class_name().and_then(optional_name),
         size: size(object.capacity()),
         access_modes: access_modes(object),
         block: object.is_block(),
         attributes_class: None,
-        // One without a namespace or a name matches no PVC.
-        claim_ref: object["spec"].get("claimRef").map(|it| ClaimRef {
-            namespace: Name::new_unchecked(it.text("/namespace")),
-            name: Name::new_unchecked(it.text("/name")),
-        }),
-        node_affinity: terms.map(|it| it.iter().map(term).collect()),
+        claim_ref: claim_ref(object),
+        node_affinity: node_affinity(object),
         labels: object.labels(),
         reclaim_policy: reclaim_policy(object.reclaim_policy()),
         read_only: false,
     }
 }
 
+/// A reference without a namespace or a name matches no PVC.
+fn claim_ref(volume: &Object) -> Option<ClaimRef> {
+    let reference = volume.claim_ref();
+    reference.is_object().then(|| ClaimRef {
+        namespace: Name::new_unchecked(reference.text("/namespace")),
+        name: Name::new_unchecked(reference.text("/name")),
+    })
+}
+
+fn node_affinity(volume: &Object) -> Option<Vec<NodeSelectorTerm>> {
+    let terms = volume.node_affinity().at("/required/nodeSelectorTerms");
+    let terms = terms.as_array()?.iter().map(|term| NodeSelectorTerm {
+        expressions: requirements(term),
+        has_match_fields: !term.items("/matchFields").is_empty(),
+    });
+    Some(terms.collect())
+}
+
+/// The model has a driver of its own for the disks that a parameter makes regional.
 pub(super) fn class(object: &Object) -> StorageClass {
     let provisioner = object.provisioner();
     let mut parameters = object.parameters();
-    let regional = parameters.find_map(|(_, it)| regional_driver(provisioner, it.text("")));
-    let terms = object.items("/allowedTopologies").iter();
-    let topologies = terms
-        .flat_map(|it| it.items("/matchLabelExpressions"))
-        .flat_map(|test| {
-            test.items("/values")
-                .iter()
-                .map(|it| Label::new(standard_label(provisioner, test.text("/key")), it.text("")))
-        });
+    let regional = parameters.find_map(|(_, value)| regional_driver(provisioner, value.text("")));
     StorageClass {
         name: Name::new_unchecked(&object.key.name),
         driver: Name::new_unchecked(regional.unwrap_or(provisioner)),
-        binding_mode: match object.text("/volumeBindingMode") {
-            "Immediate" => VolumeBindingMode::Immediate,
-            _ => VolumeBindingMode::WaitForFirstConsumer,
+        binding_mode: if object.binds_immediately() {
+            VolumeBindingMode::Immediate
+        } else {
+            VolumeBindingMode::WaitForFirstConsumer
         },
         reclaim_policy: reclaim_policy(object.text("/reclaimPolicy")),
         allow_volume_expansion: object["allowVolumeExpansion"] == true,
         is_default: object.is_default_class(),
-        allowed_topologies: topologies.collect(),
+        allowed_topologies: allowed_topologies(object),
     }
+}
+
+/// Returns the labels of which a node must have one. Admission has refused a term with two.
+fn allowed_topologies(class: &Object) -> Vec<Label> {
+    let mut labels = Vec::new();
+    for expression in class.allowed_topologies().flatten() {
+        let key = standard_label(class.provisioner(), expression.text("/key"));
+        for value in expression.items("/values") {
+            labels.push(Label::new(key, value.text("")));
+        }
+    }
+    labels
 }
 
 /// Converts a PodDisruptionBudget with its status.
@@ -161,11 +149,34 @@ pub(super) fn budget(object: &Object) -> DisruptionBudget {
         pods: PodSelector {
             namespaces: vec![Name::new_unchecked(&object.key.namespace)],
             namespace_selector: None,
-            labels: object["spec"].get("selector").map(requirements),
+            labels: object.spec().get("selector").map(requirements),
         },
         desired_healthy: (object.count("/status/expectedPods") > 0)
             .then(|| object.count("/status/desiredHealthy") as u32),
         background_healthy: 0,
         always_evicts_unhealthy: object.text("/spec/unhealthyPodEvictionPolicy") == "AlwaysAllow",
+    }
+}
+
+fn optional_name(text: &str) -> Option<Name> {
+    (!text.is_empty()).then(|| Name::new_unchecked(text))
+}
+
+fn size(value: &Value) -> Quantity {
+    quantity(value).unwrap_or(Quantity::from_bytes(0))
+}
+
+fn access_modes(object: &Value) -> AccessModes {
+    let mut modes = AccessMode::ALL.to_vec();
+    modes.retain(|mode| object.has_access_mode(mode.as_str()));
+    AccessModes::from_slice(&modes)
+}
+
+/// The model retains a volume until the [`recycler`](super::recycler) has emptied it.
+fn reclaim_policy(text: &str) -> ReclaimPolicy {
+    if matches!(text, "Retain" | "Recycle") {
+        ReclaimPolicy::Retain
+    } else {
+        ReclaimPolicy::Delete
     }
 }
