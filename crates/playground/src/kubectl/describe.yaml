@@ -27,9 +27,9 @@ containers: |-
   {{end}}{{with .readinessProbe}}  Readiness:|{{include "probe" .}}
   {{end}}{{with .startupProbe}}  Startup:|{{include "probe" .}}
   {{end}}{{with .envFrom}}  Environment Variables from:
-  {{range .}}{{$it := or .configMapRef .secretRef}}    {{$it.name}}|{{if .secretRef}}Secret{{else}}ConfigMap{{end}}{{with .prefix}} with prefix '{{.}}'{{end}}|Optional: {{or $it.optional false}}
+  {{range .}}{{$source := or .configMapRef .secretRef}}    {{$source.name}}|{{if .secretRef}}Secret{{else}}ConfigMap{{end}}{{with .prefix}} with prefix '{{.}}'{{end}}|Optional: {{or $source.optional false}}
   {{end}}{{end}}  Environment:{{range .env}}
-      {{.name}}:|{{if .valueFrom}}<set from {{range $source, $it := .valueFrom}}{{$source}}{{end}}>{{else}}{{.value}}{{end}}{{else}}|<none>{{end}}
+      {{.name}}:|{{if .valueFrom}}<set from {{range $source, $reference := .valueFrom}}{{$source}}{{end}}>{{else}}{{.value}}{{end}}{{else}}|<none>{{end}}
     Mounts:{{range .volumeMounts}}
       {{.mountPath}} from {{.name}} ({{if .readOnly}}ro{{else}}rw{{end}}{{with .subPath}},path="{{.}}"{{end}}){{else}}|<none>{{end}}
   {{with .volumeDevices}}  Devices:{{range .}}
@@ -48,7 +48,7 @@ amounts: |-
   {{end}}
 
 state: |-
-  {{range $state, $it := .}}{{title $state}}{{with .reason}}
+  {{range $state, $details := .}}{{title $state}}{{with .reason}}
       Reason:|{{.}}{{end}}{{if eq $state "terminated"}}{{with .message}}
       Message:|{{.}}{{end}}
       Exit Code:|{{.exitCode}}{{end}}{{end}}

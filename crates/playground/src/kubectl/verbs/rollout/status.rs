@@ -13,12 +13,12 @@ use crate::store::{Kind, Object};
 use tsunagu_model::time::Millis;
 
 /// How far a rollout is, with the line that says so.
-enum RolloutProgress {
+enum RolloutStatus {
     Waiting(String),
     Done(String),
 }
 
-use RolloutProgress::{Done, Waiting};
+use RolloutStatus::{Done, Waiting};
 
 impl Kubectl<'_, '_> {
     /// Prints the progress of a rollout. With `watch`, prints each change of it until it is done.
@@ -52,7 +52,7 @@ impl Kubectl<'_, '_> {
 }
 
 /// Fails for a Deployment whose controller has reported that it is stuck.
-fn progress(object: &Object) -> Result<RolloutProgress> {
+fn progress(object: &Object) -> Result<RolloutStatus> {
     if object.condition("Progressing")["reason"] == "ProgressDeadlineExceeded" {
         return Err(Error::client(format!(
             "deployment \"{}\" exceeded its progress deadline",
@@ -66,7 +66,7 @@ fn progress(object: &Object) -> Result<RolloutProgress> {
     })
 }
 
-fn deployment_progress(deployment: &Object) -> RolloutProgress {
+fn deployment_progress(deployment: &Object) -> RolloutStatus {
     let desired = deployment.replicas();
     let total = deployment.count("/status/replicas");
     let updated = deployment.count("/status/updatedReplicas");
@@ -85,7 +85,7 @@ fn deployment_progress(deployment: &Object) -> RolloutProgress {
     unfinished(&subject, &reason)
 }
 
-fn daemon_set_progress(set: &Object) -> RolloutProgress {
+fn daemon_set_progress(set: &Object) -> RolloutStatus {
     let desired = set.count("/status/desiredNumberScheduled");
     let updated = set.count("/status/updatedNumberScheduled");
     let available = set.count("/status/numberAvailable");
@@ -101,7 +101,7 @@ fn daemon_set_progress(set: &Object) -> RolloutProgress {
     unfinished(&subject, &reason)
 }
 
-fn stateful_set_progress(set: &Object) -> RolloutProgress {
+fn stateful_set_progress(set: &Object) -> RolloutStatus {
     let desired = set.replicas();
     let ready = set.count("/status/readyReplicas");
     let updated = set.count("/status/updatedReplicas");
@@ -139,12 +139,12 @@ fn stateful_set_progress(set: &Object) -> RolloutProgress {
     }
 }
 
-fn unfinished(subject: &str, reason: &str) -> RolloutProgress {
+fn unfinished(subject: &str, reason: &str) -> RolloutStatus {
     Waiting(format!(
         "Waiting for {subject} rollout to finish: {reason}..."
     ))
 }
 
-fn rolled_out(subject: &str) -> RolloutProgress {
+fn rolled_out(subject: &str) -> RolloutStatus {
     Done(format!("{subject} successfully rolled out"))
 }
