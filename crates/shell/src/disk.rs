@@ -149,7 +149,7 @@ impl Inode {
         files
     }
 
-    fn entry(&self, name: &str) -> Option<&Inode> {
+    pub(crate) fn entry(&self, name: &str) -> Option<&Inode> {
         match &self.content {
             Content::Directory(entries) => entries.get(name),
             _ => None,

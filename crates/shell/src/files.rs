@@ -140,8 +140,22 @@ impl<'a> Files<'a> {
         })
     }
 
+    /// Returns the inode at a resolved path, to which `name` leads from the directory `parent`.
+    fn descend<'i>(&'i self, parent: &'i Inode, name: &str, path: &str) -> Result<&'i Inode> {
+        let mut mounts = self.mounts.iter().chain(&self.unreachable);
+        if name == ".." || mounts.any(|mount| mount.target == path) {
+            return self.inode(path);
+        }
+        self.spend_on_lookup()?;
+        parent.entry(name).ok_or(Errno::NotFound)
+    }
+
+    fn spend_on_lookup(&self) -> Result {
+        self.spend(1 + self.mounts.len() as u64 / 16)
+    }
+
     fn inode(&self, path: &str) -> Result<&Inode> {
-        self.spend(1 + self.mounts.len() as u64 / 16)?;
+        self.spend_on_lookup()?;
         let (mount, path) = self.locate(path)?;
         self.disks
             .get(&mount.disk)
@@ -190,7 +204,7 @@ impl<'a> Files<'a> {
             if name.len() > MAX_NAME || components(&next).count() > limits::PATH_DEPTH {
                 return Err(Errno::NameTooLong);
             }
-            let entry = match self.inode(&next) {
+            let entry = match self.descend(inode, name, &next) {
                 Err(Errno::NotFound) if pending.is_empty() => return Ok(next),
                 entry => entry?,
             };
