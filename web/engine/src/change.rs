@@ -1,6 +1,6 @@
 //! Applies a [`Change`] to the session: adds inputs to it, or goes to another of its moments.
 
-use crate::{steps, view};
+use crate::view;
 use tsunagu_model::time::Millis;
 use tsunagu_playground::{ScriptStep, Session, Workspace};
 use tsunagu_protocol::{Change, Input, Update};
@@ -43,9 +43,8 @@ fn submit(workspace: &mut Workspace, inputs: Vec<Input>) -> Update {
     let mut commands = new_entries.filter(|entry| !matches!(entry.input, Input::Save(..)));
     Update {
         is_change: commands.any(|entry| entry.is_change),
-        frames: steps::frames(session, &trail),
         is_rejected: !is_accepted,
-        ..view::update(workspace, &shown)
+        ..view::update_along(workspace, &shown, &trail)
     }
 }
 

@@ -45,7 +45,7 @@ struct Painter<'a> {
 
 /// A session, with what all pictures of its last change have in common.
 pub(crate) struct Scene<'a> {
-    session: &'a Session,
+    pub(crate) session: &'a Session,
     /// The files that pods had outside PVs, and have lost.
     lost_files: Vec<PodFile<'a>>,
 }
@@ -62,21 +62,20 @@ impl<'a> Scene<'a> {
     pub(crate) fn draw_step(&self, cluster: &Cluster, steps: &[Step]) -> Picture {
         Painter::new(self, cluster, steps).picture()
     }
-}
 
-/// Draws the current state. `shown` is the session that the page has drawn last.
-pub(crate) fn draw(session: &Session, shown: &Session) -> Picture {
-    let cluster = session.terminal().cluster();
-    let scene = Scene::new(session);
-    let painter = Painter::new(&scene, cluster, &[]);
-    let switches = selections(cluster).into_iter().map(|selection| {
-        let switches = painter.switches(selection.as_ref());
-        (selection, switches)
-    });
-    Picture {
-        switches: switches.collect(),
-        transfers: transfers(shown.terminal().cluster(), cluster),
-        ..painter.picture()
+    /// Draws the current state. `shown` is the session that the page has drawn last.
+    pub(crate) fn draw(&self, shown: &Session) -> Picture {
+        let cluster = self.session.terminal().cluster();
+        let painter = Painter::new(self, cluster, &[]);
+        let switches = selections(cluster).into_iter().map(|selection| {
+            let switches = painter.switches(selection.as_ref());
+            (selection, switches)
+        });
+        Picture {
+            switches: switches.collect(),
+            transfers: transfers(shown.terminal().cluster(), cluster),
+            ..painter.picture()
+        }
     }
 }
 

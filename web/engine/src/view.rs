@@ -6,11 +6,12 @@ mod transcript;
 pub use task::course;
 pub(crate) use task::task;
 
-use crate::{picture, steps};
+use crate::picture::{self, Scene};
+use crate::steps;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use transcript::transcript;
-use tsunagu_playground::{Session, Terminal, Workspace};
+use tsunagu_playground::{Cluster, Session, Terminal, Workspace};
 use tsunagu_protocol::{Progress, Update, View};
 
 /// The length of a prompt or a label, in characters.
@@ -22,14 +23,24 @@ const MAX_COMPLETIONS: usize = 120;
 /// Returns the current state, without frames. `shown` is the session that the page has shown so
 /// far.
 pub(crate) fn update(workspace: &Workspace, shown: &Session) -> Update {
+    update_along(workspace, shown, &[])
+}
+
+/// Returns the current state, with the frames of the [trail](Session::take_trail) that led there.
+pub(crate) fn update_along(
+    workspace: &Workspace,
+    shown: &Session,
+    trail: &[Rc<Cluster>],
+) -> Update {
     let session = workspace.session();
+    let scene = Scene::new(session);
     Update {
-        view: view(session, shown).into(),
+        view: view(&scene, shown).into(),
         files: files(workspace),
         drafts: workspace.drafts().clone(),
         steps: session.encode().into(),
         is_change: false,
-        frames: Rc::default(),
+        frames: steps::frames(&scene, trail),
         is_rejected: false,
     }
 }
@@ -51,12 +62,13 @@ pub(crate) fn clip(text: &str, length: usize) -> String {
     }
 }
 
-fn view(session: &Session, shown: &Session) -> View {
+fn view(scene: &Scene<'_>, shown: &Session) -> View {
+    let session = scene.session;
     let terminal = session.terminal();
     let is_over = session.progress().is_over();
     let improves_with_time = !is_over && session.improves_with_time();
     View {
-        picture: picture::draw(session, shown),
+        picture: scene.draw(shown),
         reasons: picture::reasons(terminal),
         improves_with_time,
         awaited_step: steps::awaited(terminal.cluster(), terminal.lang()),

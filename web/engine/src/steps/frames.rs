@@ -8,7 +8,7 @@ use crate::picture::Scene;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_model::cluster::{Actor, Event, EventKind, Node, PodPhase};
-use tsunagu_playground::{Cluster, Session};
+use tsunagu_playground::Cluster;
 use tsunagu_protocol::picture::Frame;
 
 /// How many frames are played. A pod that moves to another node with a new volume needs seven.
@@ -23,17 +23,15 @@ struct Batch<'a> {
     after: &'a Cluster,
 }
 
-/// Returns the first steps along a [trail](Session::take_trail) that has led to the session.
-pub(crate) fn frames(session: &Session, trail: &[Rc<Cluster>]) -> Rc<[Frame]> {
-    let (end, lang) = (session.terminal().cluster(), session.terminal().lang());
+/// Returns the first steps along a [trail](tsunagu_playground::Session::take_trail) that has led to a scene.
+pub(crate) fn frames(scene: &Scene<'_>, trail: &[Rc<Cluster>]) -> Rc<[Frame]> {
+    let terminal = scene.session.terminal();
+    let (end, lang) = (terminal.cluster(), terminal.lang());
     let states: Vec<&Cluster> = trail.iter().map(Rc::as_ref).chain([end]).collect();
     let mut played: Vec<_> = states
         .windows(2)
         .flat_map(|pair| batches(pair[0], pair[1]))
         .collect();
-    if played.is_empty() {
-        return Rc::default();
-    }
 
     let mut skipped = played.split_off(played.len().min(MAX_FRAMES));
     // The reader must see why data is lost, however late that happens.
@@ -43,7 +41,6 @@ pub(crate) fn frames(session: &Session, trail: &[Rc<Cluster>]) -> Rc<[Frame]> {
         .position(is_loss)
         .map(|index| skipped.remove(index));
 
-    let scene = Scene::new(session);
     let draw = |batch: Batch<'_>| Frame {
         caption: batch.caption(lang),
         picture: scene.draw_step(batch.state(), &batch.steps),
