@@ -27,6 +27,8 @@ mod recycler;
 mod requests;
 mod services;
 mod snapshots;
+#[cfg(test)]
+mod tests;
 
 pub use inspect::{PodDetails, PodFile, SandboxOwner, Snapshot};
 pub(crate) use mirror::is_custom_condition;

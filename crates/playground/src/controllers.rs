@@ -3,18 +3,9 @@
 //!
 //! Source: Kubernetes v1.34 `cmd/kube-controller-manager`.
 //!
-//! Not modeled: informers and work queues. A controller sees every write at once, and tries a
-//! rejected one again in the next round.
-//!
-//! The `Watches:` line of a controller lists all that it reads, itself or through a helper:
-//! - *Event* and *Namespace* are there for a warning. It is recorded again once its Event has
-//!   expired, unless its namespace is being deleted. A line with *admission* leaves Namespace out.
-//! - *Admission* is what [`Api::create`] reads: Namespace, LimitRange, ResourceQuota and the kind
-//!   of the new object. For a PVC it also reads StorageClass, for a custom resource its definition,
-//!   and for a pod or a pod template RuntimeClass and the nodes of the model. A terminating pod
-//!   leaves its quota as time passes.
-//! - *ReplicaSet* is there for any workload with revisions, whose hashes avoid the names of those.
-//! - *Time* means that it sets a timer in [`Memory`], which it has to set again in every round.
+//! Not modeled: the delays of informers and work queues. A controller sees every write at once, and
+//! tries a rejected one again in the next round. [`work_set`] spares it the objects that have
+//! settled.
 
 mod api;
 mod cron_jobs;
@@ -33,6 +24,7 @@ mod replica_sets;
 mod sandboxes;
 pub(crate) mod stateful_sets;
 mod static_pods;
+mod work_set;
 
 pub(crate) use api::Api;
 pub(crate) use cron_jobs::job_of;
@@ -45,25 +37,26 @@ use crate::store::Kind;
 
 /// Runs each controller once. They have settled when that changes nothing.
 pub(crate) fn run(api: &mut Api<'_>, domains: &FailureDomains) {
-    api.for_each(Kind::NAMESPACE, namespaces::sync);
+    api.sync_changed(Kind::NAMESPACE, namespaces::sync);
     static_pods::sync(api, domains);
 
-    api.for_each(Kind::DAEMON_SET, daemon_sets::sync);
+    api.sync_changed(Kind::DAEMON_SET, daemon_sets::sync);
     // A Deployment relies on the status of its ReplicaSets.
-    api.for_each(Kind::REPLICA_SET, replica_sets::sync);
-    api.for_each(Kind::DEPLOYMENT, deployments::sync);
-    api.for_each(Kind::STATEFUL_SET, stateful_sets::sync);
-    api.for_each(Kind::CRON_JOB, cron_jobs::sync);
-    api.for_each(Kind::JOB, jobs::sync);
+    api.sync_changed(Kind::REPLICA_SET, replica_sets::sync);
+    api.sync_changed(Kind::DEPLOYMENT, deployments::sync);
+    api.sync_changed(Kind::STATEFUL_SET, stateful_sets::sync);
+    api.sync_changed(Kind::CRON_JOB, cron_jobs::sync);
+    api.sync_changed(Kind::JOB, jobs::sync);
     jobs::release_abandoned_pods(api);
 
-    api.for_each(Kind::SANDBOX_CLAIM, sandboxes::claims::sync);
-    api.for_each(Kind::WARM_POOL, sandboxes::pools::sync);
-    api.for_each(Kind::SANDBOX, sandboxes::sync);
+    api.sync_changed(Kind::SANDBOX_CLAIM, sandboxes::claims::sync);
+    api.sync_changed(Kind::WARM_POOL, sandboxes::pools::sync);
+    api.sync_changed(Kind::SANDBOX, sandboxes::sync);
 
     // These follow from the pods, so they come after all that create or delete pods.
-    api.for_each(Kind::POD, ephemeral::sync);
-    api.for_each(Kind::BUDGET, disruption::sync);
+    api.sync_changed(Kind::POD, ephemeral::sync);
+    // The rest depend on pods that they do not own.
+    api.sync_all(Kind::BUDGET, disruption::sync);
     endpoints::sync(api, domains);
-    api.for_each(Kind::QUOTA, quotas::sync);
+    api.sync_all(Kind::QUOTA, quotas::sync);
 }

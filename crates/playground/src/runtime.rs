@@ -82,6 +82,8 @@ pub(crate) struct Runtime {
 
     /// Where the files of each PV are. An entry outlives its PV.
     sources: Rc<BTreeMap<VolumeId, Source>>,
+    /// The PVs among them that have each whole disk.
+    volumes_by_disk: Rc<BTreeMap<Rc<str>, BTreeSet<VolumeId>>>,
     /// What deleted volumes last contained.
     destroyed: BTreeMap<VolumeId, Option<Inode>>,
 
@@ -93,6 +95,8 @@ pub(crate) struct Runtime {
     sandboxes: BTreeMap<PodId, Rc<PodSandbox>>,
     /// The pods that their kubelet has to look at.
     dirty: BTreeSet<PodId>,
+    /// The pods whose status in the store has all that the model knows of them and of their nodes.
+    reported: BTreeSet<PodId>,
 
     processes: BTreeMap<ProcessId, Rc<Process>>,
     last_process: u32,
@@ -161,11 +165,13 @@ impl Runtime {
             domains: FailureDomains::new(placement, world),
             disks: disks.collect(),
             sources: Rc::default(),
+            volumes_by_disk: Rc::default(),
             destroyed: BTreeMap::new(),
             node_mounts: node_mounts.collect(),
             last_mount: 0,
             sandboxes: BTreeMap::new(),
             dirty: BTreeSet::new(),
+            reported: BTreeSet::new(),
             processes: BTreeMap::new(),
             last_process: 0,
             seeds: Seeds::default(),

@@ -15,11 +15,13 @@ mod tests;
 pub(crate) mod validate;
 
 pub(crate) use events::Notice;
+pub(crate) use garbage::{FOREGROUND, ORPHAN};
 pub(crate) use kind::{Key, Kind, Verb};
 pub(crate) use object::Object;
 
 use crate::error::{Error, Result};
 use crate::json::{JsonExt, non_empty};
+use crate::objects::values::MAX_SECONDS;
 use crate::objects::{ClaimExt, PodExt, PodSpecExt, ResourceExt, StorageExt, meta};
 use crate::seeds::{Seeds, suffix};
 use serde_json::Value;
@@ -49,11 +51,18 @@ pub(crate) struct Store {
     pub(crate) version: u64,
     /// The time for new timestamps.
     pub(crate) now: Millis,
-    /// What has changed since [`Store::take_changes`].
-    changes: Vec<Change>,
+    /// What each [`Watcher`] has yet to [take](Store::take_changes).
+    changes: [Vec<Change>; 2],
     /// Whether an object has been deleted or got other owners since the garbage collector ran.
     may_have_garbage: bool,
     seeds: Seeds,
+}
+
+/// A part of the cluster that follows the writes, at its own pace.
+#[derive(Clone, Copy)]
+pub(crate) enum Watcher {
+    Model,
+    Controllers,
 }
 
 /// What a watch reports.
@@ -97,6 +106,12 @@ impl DeleteOptions {
 impl Store {
     pub(crate) fn get(&self, key: &Key) -> Option<&Object> {
         self.objects.get(&key.kind)?.get(key)
+    }
+
+    /// Returns whether this version of an object is the stored one.
+    pub(crate) fn is_current(&self, object: &Object) -> bool {
+        self.get(&object.key)
+            .is_some_and(|stored| stored.is_same_version(object))
     }
 
     /// Returns the objects of a kind, sorted by namespace and name.
@@ -284,8 +299,8 @@ impl Store {
     pub(crate) fn delete(&mut self, key: &Key, options: DeleteOptions) {
         match options.propagation {
             Propagation::Background => {}
-            Propagation::Foreground => self.add_finalizer(key, garbage::FOREGROUND),
-            Propagation::Orphan => self.add_finalizer(key, garbage::ORPHAN),
+            Propagation::Foreground => self.add_finalizer(key, FOREGROUND),
+            Propagation::Orphan => self.add_finalizer(key, ORPHAN),
         }
         let Some(object) = self.get(key) else { return };
         let grace = grace_seconds(object, options);
@@ -304,9 +319,9 @@ impl Store {
         self.set(key, fields);
     }
 
-    /// Returns the changes since the last call, oldest first.
-    pub(crate) fn take_changes(&mut self) -> Vec<Change> {
-        std::mem::take(&mut self.changes)
+    /// Returns the changes since a watcher's last call, oldest first.
+    pub(crate) fn take_changes(&mut self, watcher: Watcher) -> Vec<Change> {
+        std::mem::take(&mut self.changes[watcher as usize])
     }
 
     /// Drops objects without telling a watch, as etcd does when their time to live ends.
@@ -337,12 +352,14 @@ impl Store {
         let old_manifest = old.as_deref().unwrap_or(&Value::Null);
         self.may_have_garbage |= object.is_terminating()
             || object.at(meta::OWNER_REFERENCES) != old_manifest.at(meta::OWNER_REFERENCES);
-        self.changes.push(Change {
-            at: self.now,
-            old,
-            object: object.clone(),
-            is_removed,
-        });
+        for changes in &mut self.changes {
+            changes.push(Change {
+                at: self.now,
+                old: old.clone(),
+                object: object.clone(),
+                is_removed,
+            });
+        }
         object
     }
 }
@@ -358,7 +375,7 @@ fn grace_seconds(object: &Object, options: DeleteOptions) -> u64 {
         return 0;
     }
     let own = object.spec().termination_grace_seconds();
-    options.grace.unwrap_or(own).min(u32::MAX.into())
+    options.grace.unwrap_or(own).min(MAX_SECONDS)
 }
 
 /// Returns a UUID of version 4, whose random bits follow from `seed`.

@@ -34,6 +34,9 @@ pub(super) struct ControllerManager {
     seen_version: u64,
     /// Whether they have failed to settle, which stops the clock for good.
     is_looping: bool,
+    /// Whether they and the kubelets forget what needs no work, for a comparison.
+    #[cfg(test)]
+    pub(super) looks_at_everything: bool,
 }
 
 impl ControllerManager {
@@ -155,6 +158,11 @@ impl Cluster {
     /// Gives the containers, the controllers, the model and the kubelets one turn each. Returns
     /// `false` if there was nothing to do.
     fn react(&mut self) -> bool {
+        #[cfg(test)]
+        if self.manager.looks_at_everything {
+            self.manager.memory.work_set.add_all();
+            self.runtime.forget_reports();
+        }
         self.runtime.run_due(&self.store, &self.model);
 
         let has_user_acted = self.activity.take_unseen();

@@ -5,12 +5,12 @@ use super::adapter::ModelId;
 use super::{Cluster, convert, drivers, snapshots};
 use crate::json::JsonExt;
 use crate::objects::{ResourceExt, meta};
-use crate::store::{Change, Kind, Object};
+use crate::store::{Change, Kind, Object, Watcher};
 use tsunagu_model::cluster::{Command, Operation, PodId};
 
 /// Forwards what has changed since the last call.
 pub(super) fn changes(cluster: &mut Cluster) {
-    let changes = cluster.store.take_changes();
+    let changes = cluster.store.take_changes(Watcher::Model);
     for change in &changes {
         if cluster.model.index(&change.object).is_none() {
             forward_creation(cluster, &change.object);

@@ -120,7 +120,7 @@ fn release(store: &mut Store, key: &Key, protection: &str) {
 
 /// Writes the node and the deletion of a pod. Its kubelet writes its status.
 fn mirror_pod(cluster: &mut Cluster, id: PodId, pod: &Pod) {
-    cluster.runtime.mark_dirty(id);
+    cluster.runtime.mark_changed(id);
     let Some(object) = cluster.pod_object(id) else {
         return;
     };

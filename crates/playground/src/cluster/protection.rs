@@ -8,7 +8,7 @@
 use super::Cluster;
 use crate::json::JsonExt;
 use crate::objects::{PodExt, ResourceExt, meta};
-use crate::store::{Key, Kind, Object};
+use crate::store::{FOREGROUND, Key, Kind, ORPHAN, Object};
 use tsunagu_model::cluster::Operation;
 
 pub(super) const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
@@ -59,7 +59,7 @@ fn hold_if_needed(cluster: &mut Cluster, claim: &Object) {
 
 /// Returns whether a PVC has a finalizer that the model and the garbage collector do not know.
 fn has_foreign_finalizer(claim: &Object) -> bool {
-    let known = [CLAIM_PROTECTION, "foregroundDeletion", "orphan"];
+    let known = [CLAIM_PROTECTION, FOREGROUND, ORPHAN];
     let mut finalizers = claim.finalizers().iter();
     finalizers.any(|finalizer| !known.contains(&finalizer.text("")))
 }

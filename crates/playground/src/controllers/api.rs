@@ -9,8 +9,9 @@ use super::memory::Memory;
 use crate::error::{self, Error};
 use crate::json::JsonExt;
 use crate::notes::Notes;
+use crate::objects::values::duration;
 use crate::objects::{PodExt, WorkloadExt, meta};
-use crate::store::{DeleteOptions, Key, Kind, Notice, Object, Store};
+use crate::store::{DeleteOptions, Key, Kind, Notice, Object, Store, Watcher};
 use serde_json::{Value, json};
 use std::fmt::{self, Display};
 use std::ops::Deref;
@@ -47,6 +48,8 @@ pub(crate) struct Api<'a> {
     admit: Admission<'a>,
     pub(super) memory: &'a mut Memory,
     pub(super) notes: &'a mut Notes,
+    /// Whether the current sync has to be repeated in the next round, even if nothing changes.
+    is_requeued: bool,
 }
 
 impl Deref for Api<'_> {
@@ -69,13 +72,38 @@ impl<'a> Api<'a> {
             admit,
             memory,
             notes,
+            is_requeued: false,
         }
     }
 
     /// Syncs each object of a kind that is not being deleted, as it was before the first sync.
-    pub(super) fn for_each(&mut self, kind: Kind, sync: fn(&mut Api<'_>, &Object)) {
+    pub(super) fn sync_all(&mut self, kind: Kind, sync: fn(&mut Api<'_>, &Object)) {
         for object in self.active(kind) {
             sync(self, &object);
+        }
+    }
+
+    /// Does that only for the objects in the [work set](super::work_set).
+    pub(super) fn sync_changed(&mut self, kind: Kind, sync: fn(&mut Api<'_>, &Object)) {
+        for object in self.active(kind) {
+            self.update_work_set();
+            if !self.memory.work_set.contains(&object) {
+                continue;
+            }
+
+            let version = self.version;
+            self.is_requeued = false;
+            sync(self, &object);
+            // An earlier sync of this loop may have changed the object.
+            if !self.is_requeued && self.version == version && self.is_current(&object) {
+                self.memory.work_set.settle(&object);
+            }
+        }
+    }
+
+    fn update_work_set(&mut self) {
+        for change in self.store.take_changes(Watcher::Controllers) {
+            self.memory.work_set.notice(self.store, &change);
         }
     }
 }
@@ -90,7 +118,9 @@ impl Api<'_> {
         key: &Key,
         manifest: Value,
     ) -> Result<Object, Rejection> {
-        match self.check_and_admit(key, manifest) {
+        let admitted = self.check_and_admit(key, manifest);
+        self.is_requeued |= admitted.is_err();
+        match admitted {
             Ok(object) => Ok(self.store.create(&object.key, Value::clone(&object))),
             Err(Error::NotSimulated(subject)) => {
                 let kind = key.kind.name();
@@ -243,6 +273,7 @@ impl Api<'_> {
     /// Records an event about a lasting state, unless the store still has it or its namespace would
     /// delete it again.
     pub(super) fn record_once(&mut self, about: &Key, notice: Notice<'_>) {
+        self.is_requeued = true;
         let namespace = self.get(&Kind::NAMESPACE.key("", &about.namespace));
         if !namespace.is_some_and(Object::is_terminating) {
             self.store.record_once(about, notice);
@@ -253,13 +284,21 @@ impl Api<'_> {
 /// Questions about time. If time alone will change the answer, the controllers run again then.
 impl Api<'_> {
     pub(super) fn is_due(&mut self, time: Millis) -> bool {
-        self.memory.is_due(time, self.store.now)
+        let is_due = self.memory.is_due(time, self.store.now);
+        // Each round sets the timers anew.
+        self.is_requeued |= !is_due;
+        is_due
+    }
+
+    /// Makes the controllers run again when a CronJob is next due.
+    pub(super) fn wake_for_cron_job(&mut self, time: Millis) {
+        self.memory.wake_for_cron_job(time);
+        self.is_requeued = true;
     }
 
     /// Returns whether a number of seconds has passed since `start`.
     pub(super) fn has_passed(&mut self, start: Millis, seconds: u64) -> bool {
-        // A manifest can have a number that would overflow as milliseconds.
-        self.is_due(start + Millis::secs(seconds.min(u32::MAX.into())))
+        self.is_due(start + duration(seconds))
     }
 
     /// Returns whether a pod has been ready for the `minReadySeconds` of its controller.

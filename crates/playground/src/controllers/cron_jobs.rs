@@ -3,8 +3,6 @@
 //! Source: Kubernetes v1.34 `pkg/controller/cronjob`.
 //!
 //! Not modeled: time zones other than UTC, and the events about missed times.
-//!
-//! Watches: CronJob, Job, Event, admission, time
 
 use super::api::Api;
 use super::jobs::{self, COMPLETE, FAILED};
@@ -122,7 +120,7 @@ fn due_time(api: &mut Api<'_>, cron_job: &Object) -> Option<Millis> {
     }
     let schedule = Schedule::parse(cron_job.text("/spec/schedule")).ok()?;
     if let Some(next) = schedule.next(api.now) {
-        api.memory.wake_for_cron_job(next);
+        api.wake_for_cron_job(next);
     }
 
     let time = schedule.latest(api.now)?;

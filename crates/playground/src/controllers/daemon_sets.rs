@@ -4,8 +4,6 @@
 //!
 //! Not modeled: the history, `minReadySeconds`, updating more than one pod at a time, and the
 //! tolerations for the pressure on a node.
-//!
-//! Watches: DaemonSet, Pod, Node, RuntimeClass, ReplicaSet, Event, admission
 
 use super::api::Api;
 use super::history::template_hash;

@@ -4,8 +4,6 @@
 //! Source: Kubernetes v1.34 `pkg/controller/deployment`.
 //!
 //! Not modeled: the `revision-history` annotation, and `status.collisionCount`.
-//!
-//! Watches: Deployment, ReplicaSet, Pod, Event, admission, time
 
 mod status;
 mod strategies;

@@ -4,8 +4,6 @@
 //!
 //! Not modeled: `disruptedPods`, and the `SyncFailed` condition. A budget over a workload without
 //! `replicas` expects no pods, and so allows no disruption.
-//!
-//! Watches: PodDisruptionBudget, Pod, any kind that controls a pod or its owner, Event, Namespace
 
 use super::api::Api;
 use crate::json::JsonExt;

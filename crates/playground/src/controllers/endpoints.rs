@@ -8,8 +8,6 @@
 //! - Pods of one Service with different ports. All are taken to have those of the first.
 //! - Terminating endpoints, and more than one slice for a Service.
 //! - The lease that has to expire before an API server is removed.
-//!
-//! Watches: Service, Pod, Endpoints, EndpointSlice, and which members of etcd take writes
 
 use super::api::Api;
 use crate::json::non_empty;

@@ -2,8 +2,6 @@
 //! them with their pod.
 //!
 //! Source: Kubernetes v1.34 `pkg/controller/volume/ephemeral`.
-//!
-//! Watches: Pod, PVC, Event, admission
 
 use super::api::Api;
 use crate::json::JsonExt;

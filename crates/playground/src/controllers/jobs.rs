@@ -4,8 +4,6 @@
 //!
 //! Not modeled: indexed and suspended Jobs, failure and success policies, and the conditions that
 //! a Job has while its last pods stop.
-//!
-//! Watches: Job, Pod, Event, admission, time
 
 use super::api::Api;
 use super::ownership::adopt_and_release;

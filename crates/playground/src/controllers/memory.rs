@@ -1,5 +1,6 @@
 //! The state that real controllers keep in their processes: timers, backoffs and the like.
 
+use super::work_set::WorkSet;
 use crate::store::Key;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -8,6 +9,7 @@ use tsunagu_model::time::Millis;
 /// What the controllers keep outside the store.
 #[derive(Clone, Default)]
 pub(crate) struct Memory {
+    pub(crate) work_set: WorkSet,
     /// When one of them next acts by itself.
     pub(crate) timer: Option<Millis>,
     /// When a CronJob is next due. This is apart from the timer, because it never ends.

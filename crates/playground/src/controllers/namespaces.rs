@@ -5,8 +5,6 @@
 //! `pkg/controller/certificates/rootcacertpublisher`.
 //!
 //! Not modeled: the certificate itself, which is empty.
-//!
-//! Watches: Namespace, ServiceAccount, ConfigMap
 
 use super::api::Api;
 use crate::store::{Kind, Object};

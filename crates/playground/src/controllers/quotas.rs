@@ -2,8 +2,6 @@
 //! Admission does not rely on that, but counts by itself.
 //!
 //! Source: Kubernetes v1.34 `pkg/controller/resourcequota`.
-//!
-//! Watches: ResourceQuota, every other namespaced kind but Event, time
 
 use super::api::Api;
 use crate::objects::PodExt;

@@ -4,8 +4,6 @@
 //!
 //! Not modeled: creating pods in growing batches, `fullyLabeledReplicas`, and that restarts and
 //! rounded ages decide which pod is deleted.
-//!
-//! Watches: ReplicaSet, Pod, Event, admission, time
 
 use super::api::{Api, Rejection};
 use super::ownership::adopt_and_release;

@@ -4,8 +4,6 @@
 //! Source: kubernetes-sigs/agent-sandbox, `controllers`.
 //!
 //! Not modeled: the Service and the PVCs of a Sandbox, and its expiry.
-//!
-//! Watches: Sandbox, Pod, Event, admission
 
 pub(super) mod claims;
 pub(super) mod pools;

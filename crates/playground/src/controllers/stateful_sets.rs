@@ -4,8 +4,6 @@
 //! Source: Kubernetes v1.34 `pkg/controller/statefulset`.
 //!
 //! Not modeled: `maxUnavailable`, and creating parallel pods in growing batches.
-//!
-//! Watches: StatefulSet, ControllerRevision, ReplicaSet, Pod, PVC, Event, admission, time
 
 mod claims;
 mod revisions;

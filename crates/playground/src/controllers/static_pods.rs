@@ -3,8 +3,6 @@
 //! Source: Kubernetes v1.34 `pkg/kubelet/pod/mirror_client.go`.
 //!
 //! Not modeled: static pods themselves. These pods only stand for the programs, and sleep.
-//!
-//! Watches: Node, Pod, admission, and which machines are in the control plane
 
 use super::api::Api;
 use crate::runtime::{FailureDomains, VERSION, etcdctl};

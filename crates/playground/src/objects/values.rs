@@ -1,4 +1,5 @@
-//! The values that a manifest may write as a number or as a string: `Quantity` and `IntOrString`.
+//! The values that a manifest may write as a number or as a string: `Quantity` and `IntOrString`,
+//! and durations.
 //!
 //! Source: Kubernetes v1.34 `apimachinery/pkg/api/resource` and `apimachinery/pkg/util/intstr`.
 
@@ -6,6 +7,15 @@ use crate::json::plain;
 use serde_json::Value;
 use tsunagu_manifests::IntOrPercent;
 use tsunagu_model::cluster::Quantity;
+use tsunagu_model::time::Millis;
+
+/// A manifest can have a number of seconds that would overflow as milliseconds. It counts as this.
+pub(crate) const MAX_SECONDS: u64 = u32::MAX as u64;
+
+/// Converts a number of seconds from a manifest.
+pub(crate) fn duration(seconds: u64) -> Millis {
+    Millis::secs(seconds.min(MAX_SECONDS))
+}
 
 /// Reads a number of pods such as `1` or `25%`. A missing one is 0.
 pub(crate) fn int_or_percent(value: &Value) -> IntOrPercent {

@@ -78,7 +78,7 @@ pub(crate) struct Container {
     pub(super) is_starting: bool,
 }
 
-#[derive(Clone, Default)]
+#[derive(Clone, Default, PartialEq)]
 pub(super) enum State {
     /// The kubelet has not tried to start it.
     #[default]
@@ -97,7 +97,7 @@ pub(super) enum State {
 }
 
 /// How one run of a container has ended.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq)]
 pub(super) struct Exit {
     pub(super) code: u8,
     pub(super) started_at: Millis,

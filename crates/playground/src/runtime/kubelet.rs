@@ -99,19 +99,30 @@ impl PodSandbox {
     fn is_steady(&self, store: &Store) -> bool {
         let has_process = |container: &Container| container.process().is_some();
         let is_claim = |volume: &Value| volume["persistentVolumeClaim"].is_object();
-        let is_current = |stored: &Object| Rc::ptr_eq(&stored.manifest, &self.pod.manifest);
         self.timer.is_none()
             && self.containers.iter().all(has_process)
             && self.pod.spec().volumes().iter().all(is_claim)
-            && store.get(&self.pod.key).is_some_and(is_current)
+            && store.is_current(&self.pod)
     }
 }
 
 /// The queue of the pod workers.
 impl Runtime {
-    /// Asks for a pod to be synced before the clock goes on.
-    pub(crate) fn mark_dirty(&mut self, pod: PodId) {
+    /// Asks for a pod to be synced before the clock goes on, for the sake of its containers.
+    pub(super) fn mark_dirty(&mut self, pod: PodId) {
         self.dirty.insert(pod);
+    }
+
+    /// Does that after a change in the model, which the status of the pod may have to show.
+    pub(crate) fn mark_changed(&mut self, pod: PodId) {
+        self.reported.remove(&pod);
+        self.mark_dirty(pod);
+    }
+
+    /// Has the next sync of each pod compute its status, even if nothing has changed.
+    #[cfg(test)]
+    pub(crate) fn forget_reports(&mut self) {
+        self.reported.clear();
     }
 
     /// Marks the pods that a change by a user can affect.
@@ -196,6 +207,7 @@ struct PodSync<'a> {
 
 impl<'a> PodSync<'a> {
     fn run(mut self) -> Vec<Command> {
+        let reported = self.reported_state();
         self.sandbox_mut().pod = self.object.clone();
         self.sandbox_mut().timer = None;
 
@@ -208,7 +220,8 @@ impl<'a> PodSync<'a> {
         }
 
         let commands = self.commands_for_model();
-        if self.is_in_api {
+        // Most syncs are for a probe or a server, and change nothing that the status shows.
+        if self.is_in_api && reported != Some(self.sandbox().summary()) {
             self.report_status();
         }
         if (self.pod.removed || self.pod.is_finished()) && !self.pod.process_running {
@@ -295,11 +308,6 @@ impl<'a> PodSync<'a> {
             self.store.record(&self.object.key, notice);
         }
     }
-}
-
-/// Converts a number from a manifest, which may be too large to add to the clock.
-fn seconds(count: u64) -> Millis {
-    Millis::secs(count.min(u32::MAX.into()))
 }
 
 /// Returns the name of the disk with a container's own files.

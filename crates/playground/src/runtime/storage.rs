@@ -94,10 +94,11 @@ impl Runtime {
 
     /// Returns the PVs that stand for a disk, or once did. One that is imported again has several.
     pub(crate) fn volumes_on(&self, disk: &str) -> impl Iterator<Item = VolumeId> {
-        self.sources
-            .iter()
-            .filter(move |(_, source)| source.disk().is_some_and(|name| **name == *disk))
-            .map(|(id, _)| *id)
+        self.volumes_by_disk
+            .get(disk)
+            .into_iter()
+            .flatten()
+            .copied()
     }
 
     /// Returns the disk of a PV, unless the PV is only a directory of a node or a server.
@@ -190,6 +191,10 @@ impl Runtime {
             };
             let disk = new_disk.create(id, contents);
             self.disks.insert(name.clone(), disk);
+        }
+        if let Some(name) = source.disk() {
+            let volumes = Rc::make_mut(&mut self.volumes_by_disk).entry(name.clone());
+            volumes.or_default().insert(id);
         }
         Rc::make_mut(&mut self.sources).insert(id, source);
     }

@@ -84,6 +84,13 @@ impl Runtime {
         let (Some(sandbox), Some(node)) = (self.sandboxes.get(&id), node_of(world, id)) else {
             return Ok(());
         };
+        // Only the files of a projection can change while it is mounted.
+        if let Some(volumes) = &sandbox.volumes
+            && !volumes.values().any(MountedVolume::is_projection)
+        {
+            return Ok(());
+        }
+
         let (pod, before) = (sandbox.pod.clone(), sandbox.volumes.clone());
         let mut mounted = BTreeMap::new();
         for volume in pod.spec().volumes() {

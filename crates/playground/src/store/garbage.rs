@@ -4,8 +4,6 @@
 //! Source: Kubernetes v1.34 `pkg/controller/garbagecollector` and `pkg/controller/namespace`.
 //!
 //! Not modeled: the event about an invalid owner reference, and the conditions of a namespace.
-//!
-//! Watches: every kind but Event
 
 use super::{DeleteOptions, Kind, Object, Propagation, Store};
 use crate::json::{JsonExt, non_empty};
@@ -14,9 +12,9 @@ use crate::typos::real_names;
 use serde_json::Value;
 
 /// The finalizer that keeps an owner until its dependents are gone.
-pub(super) const FOREGROUND: &str = "foregroundDeletion";
+pub(crate) const FOREGROUND: &str = "foregroundDeletion";
 /// The finalizer that keeps an owner until no dependent refers to it.
-pub(super) const ORPHAN: &str = "orphan";
+pub(crate) const ORPHAN: &str = "orphan";
 /// What keeps a namespace until its contents are gone.
 pub(super) const NAMESPACE_FINALIZERS: &str = "/spec/finalizers";
 
@@ -50,18 +48,19 @@ impl Store {
             return;
         };
         let references = object.owner_references();
-        let can_resolve = |reference| is_resolvable(reference, object.key.kind);
-        if references.is_empty() || !references.iter().all(can_resolve) {
-            return;
-        }
-
         let is_solid = |reference: &&Value| {
             let owner = self.owner(&object, reference);
             owner.is_some_and(|owner| !is_waiting(owner))
         };
-        let solid: Vec<Value> = references.iter().filter(is_solid).cloned().collect();
+        let solid: Vec<&Value> = references.iter().filter(is_solid).collect();
+        let can_resolve = |reference| is_resolvable(reference, object.key.kind);
+        if solid.len() == references.len() || !references.iter().all(can_resolve) {
+            return;
+        }
+
         if !solid.is_empty() {
-            self.set(&object.key, [(meta::OWNER_REFERENCES, solid.into())]);
+            let kept = solid.into_iter().cloned().collect();
+            self.set(&object.key, [(meta::OWNER_REFERENCES, kept)]);
         } else if object.key.check_delete().is_ok() {
             let options = DeleteOptions {
                 propagation: self.propagation_for(&object, snapshot),

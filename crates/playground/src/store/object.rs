@@ -42,6 +42,11 @@ impl Object {
         &self.uid
     }
 
+    /// Returns whether both are clones of one version.
+    pub(crate) fn is_same_version(&self, other: &Object) -> bool {
+        Rc::ptr_eq(&self.manifest, &other.manifest)
+    }
+
     /// Returns whether its deletion has been requested.
     pub(crate) fn is_terminating(&self) -> bool {
         self.is_terminating

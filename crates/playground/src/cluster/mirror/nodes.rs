@@ -21,7 +21,7 @@ pub(super) fn mirror(cluster: &mut Cluster, step: &ModelStep<'_>) {
         let health = |node: &Node| (node.is_reachable(), node.is_ready());
         if old.is_some_and(|old| health(old) != health(node)) {
             for pod in &node.pods {
-                cluster.runtime.mark_dirty(*pod);
+                cluster.runtime.mark_changed(*pod);
             }
         }
         if node.removed_at.is_none() {

@@ -1,8 +1,6 @@
 //! The SandboxClaim controller, which takes a Sandbox from a warm pool, or else starts one cold.
 //!
 //! Source: kubernetes-sigs/agent-sandbox, `extensions/controllers`.
-//!
-//! Watches: SandboxClaim, SandboxWarmPool, SandboxTemplate, Sandbox, Event, admission
 
 use super::{TEMPLATE_NAME, create_sandbox, not_ready, pools, template_of};
 use crate::controllers::api::Api;

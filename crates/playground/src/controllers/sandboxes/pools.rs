@@ -2,8 +2,6 @@
 //! of the template reaches only new members.
 //!
 //! Source: kubernetes-sigs/agent-sandbox, `extensions/controllers`.
-//!
-//! Watches: SandboxWarmPool, SandboxTemplate, Sandbox, Event, admission
 
 use super::create_sandbox;
 use crate::controllers::api::{Api, GENERATED_NAME};

@@ -6,9 +6,9 @@
 //! Not modeled: pressure on the node as a whole, the limit of a single container, and logs. The real
 //! kubelet measures every few seconds, and this one at once.
 
-use super::{PodSync, root_disk, seconds};
+use super::{PodSync, root_disk};
 use crate::json::JsonExt;
-use crate::objects::values::bytes;
+use crate::objects::values::{bytes, duration};
 use crate::objects::{PodSpecExt, ResourceExt};
 use crate::runtime::Runtime;
 use crate::runtime::container::KILLED;
@@ -52,7 +52,7 @@ impl PodSync<'_> {
     fn check_deadline(&mut self) -> Option<PodFailure> {
         let (_, scheduled_at) = self.pod.node?;
         let limit = self.object.at("/spec/activeDeadlineSeconds").as_u64()?;
-        let deadline = scheduled_at + seconds(limit);
+        let deadline = scheduled_at + duration(limit);
         if deadline > self.world.now() {
             self.wake_at(deadline);
             return None;

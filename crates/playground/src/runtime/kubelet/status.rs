@@ -6,7 +6,7 @@
 //! Source: Kubernetes v1.34 `generateAPIPodStatus` in `pkg/kubelet/kubelet_pods.go`, and
 //! `pkg/kubelet/status`.
 
-use super::PodSync;
+use super::{PodSandbox, PodSync};
 use crate::json::{JsonExt, non_empty};
 use crate::objects::{PodSpecExt, ResourceExt, meta};
 use crate::runtime::container::{Container, State};
@@ -17,7 +17,49 @@ use tsunagu_model::time::Millis;
 use tsunagu_printer::unschedulable_message;
 use tsunagu_printer::yaml::{remove_nulls, timestamp};
 
+/// The parts of a sandbox on which the status of its pod depends.
+#[derive(PartialEq)]
+pub(super) struct SandboxSummary {
+    has_volumes: bool,
+    has_failed: bool,
+    containers: Vec<ContainerSummary>,
+}
+
+#[derive(PartialEq)]
+struct ContainerSummary {
+    state: State,
+    restarts: u32,
+    is_starting: bool,
+    has_started: bool,
+    is_ready: bool,
+}
+
+impl PodSandbox {
+    pub(super) fn summary(&self) -> SandboxSummary {
+        let containers = self.containers.iter().map(|container| ContainerSummary {
+            state: container.state.clone(),
+            restarts: container.restarts,
+            is_starting: container.is_starting,
+            has_started: container.probes.has_started(),
+            is_ready: container.probes.is_ready(),
+        });
+        SandboxSummary {
+            has_volumes: self.volumes.is_some(),
+            has_failed: self.failure.is_some(),
+            containers: containers.collect(),
+        }
+    }
+}
+
 impl PodSync<'_> {
+    /// Returns the state that the stored status shows, unless the object or the model has changed
+    /// since that was written. It must be called before the sync changes the sandbox.
+    pub(super) fn reported_state(&self) -> Option<SandboxSummary> {
+        let sandbox = self.sandbox();
+        let is_reported = self.runtime.reported.contains(&self.id);
+        (is_reported && sandbox.pod.is_same_version(&self.object)).then(|| sandbox.summary())
+    }
+
     /// Returns what the model does not know yet: whether the pod is ready, and whether it has ended.
     pub(super) fn commands_for_model(&self) -> Vec<Command> {
         let mut commands = Vec::new();
@@ -82,6 +124,7 @@ impl PodSync<'_> {
         self.store.set(&self.object.key, [(meta::STATUS, status)]);
         if let Some(reported) = self.store.get(&self.object.key).cloned() {
             self.sandbox_mut().pod = reported;
+            self.runtime.reported.insert(self.id);
         }
     }
 

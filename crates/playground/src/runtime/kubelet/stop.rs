@@ -6,8 +6,9 @@
 //! Source: Kubernetes v1.34 `SyncTerminatingPod` and `SyncTerminatedPod` in
 //! `pkg/kubelet/kubelet.go`, and `killContainer` in `pkg/kubelet/kuberuntime`.
 
-use super::{PodSync, Probes, root_disk, seconds};
+use super::{PodSync, Probes, root_disk};
 use crate::json::JsonExt;
+use crate::objects::values::duration;
 use crate::objects::{PodSpecExt, ResourceExt};
 use crate::runtime::container::{Exit, KILLED, LOST, State};
 use crate::runtime::to_unix;
@@ -73,7 +74,7 @@ impl PodSync<'_> {
         }
         let own_grace = probe["terminationGracePeriodSeconds"].as_u64();
         let grace = own_grace.unwrap_or(self.object.spec().termination_grace_seconds());
-        let deadline = self.world.now() + seconds(grace);
+        let deadline = self.world.now() + duration(grace);
         self.prepare_stop(index, spec, message);
 
         let container = self.container_mut(index);
@@ -176,6 +177,7 @@ impl PodSync<'_> {
         } else if self.pod.removed {
             self.runtime.remove_volumes(self.world, self.id);
             self.runtime.sandboxes.remove(&self.id);
+            self.runtime.reported.remove(&self.id);
             if self.is_in_api {
                 self.store
                     .delete(&self.object.key, DeleteOptions::IMMEDIATE);

@@ -1,0 +1,92 @@
+//! Keeps the controllers from syncing an object again while nothing that it depends on has changed.
+//!
+//! This stands for their informers and work queues, but must never change a result.
+//! `cluster/tests.rs` compares clusters with and without it.
+//!
+//! It lists the objects that need *no* work, and empties that list after any write that it does not
+//! understand. A controller that starts to read another kind is therefore safe, unless that is one
+//! of [`UNREAD_KINDS`] or [`OWNED_KINDS`].
+
+use crate::json::JsonExt;
+use crate::objects::{ResourceExt, meta};
+use crate::store::{Change, Kind, Object, Store};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// The kinds on which no settled object depends. A controller looks at an Event only to repeat a
+/// warning, and then its object does not settle.
+const UNREAD_KINDS: [Kind; 2] = [Kind::ATTACHMENT, Kind::EVENT];
+
+/// The kinds of which an object matters only to itself and to the controllers above it, as long as
+/// none could adopt or release it.
+const OWNED_KINDS: [Kind; 6] = [
+    Kind::DAEMON_SET,
+    Kind::DEPLOYMENT,
+    Kind::JOB,
+    Kind::POD,
+    Kind::REPLICA_SET,
+    Kind::STATEFUL_SET,
+];
+
+/// The objects that their controllers have to sync, which are all but the settled ones.
+#[derive(Clone, Default)]
+pub(crate) struct WorkSet {
+    /// The UIDs of the objects for which another sync would do nothing.
+    settled: Rc<BTreeSet<String>>,
+}
+
+impl WorkSet {
+    pub(super) fn contains(&self, object: &Object) -> bool {
+        !self.settled.contains(object.uid())
+    }
+
+    /// Takes an object out, after a sync that has neither done anything nor left anything to do.
+    pub(super) fn settle(&mut self, object: &Object) {
+        Rc::make_mut(&mut self.settled).insert(object.uid().into());
+    }
+
+    /// Adds the objects that a write can affect.
+    pub(super) fn notice(&mut self, store: &Store, change: &Change) {
+        let object = &change.object;
+        if UNREAD_KINDS.contains(&object.key.kind) {
+            return;
+        }
+        if !stays_with_its_controller(change) {
+            return self.add_all();
+        }
+
+        let settled = Rc::make_mut(&mut self.settled);
+        settled.remove(object.uid());
+        // A Deployment that recreates its pods also looks at those of its ReplicaSets.
+        let above = [store.controller_of(object), store.workload_of(object)];
+        for controller in above.into_iter().flatten() {
+            settled.remove(controller.uid());
+        }
+    }
+
+    pub(crate) fn add_all(&mut self) {
+        self.settled = Rc::default();
+    }
+}
+
+/// Returns whether a write is to one of the [`OWNED_KINDS`], and concerns no other controller.
+fn stays_with_its_controller(change: &Change) -> bool {
+    let object = &change.object;
+    let has_controller = object.controller().is_some();
+    let has_other_owners = object.owner_references().len() > usize::from(has_controller);
+    if !OWNED_KINDS.contains(&object.key.kind) || has_other_owners {
+        return false;
+    }
+
+    // The name of a workload can matter to others: a revision must not get that of a ReplicaSet.
+    let is_pod = object.key.kind == Kind::POD;
+    match &change.old {
+        None => is_pod && has_controller,
+        Some(old) => {
+            let is_kept = |field| old.at(field) == object.at(field);
+            is_kept(meta::LABELS)
+                && is_kept(meta::OWNER_REFERENCES)
+                && (is_pod || !change.is_removed)
+        }
+    }
+}
