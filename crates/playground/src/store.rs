@@ -338,7 +338,7 @@ impl Store {
         self.version += 1;
         manifest.set(meta::RESOURCE_VERSION, self.version.to_string());
         let object = Object::new(key.clone(), manifest);
-        let is_removed = object.is_past_grace()
+        let is_removed = object.has_zero_grace()
             && object.finalizers().is_empty()
             && object.items(garbage::NAMESPACE_FINALIZERS).is_empty();
 

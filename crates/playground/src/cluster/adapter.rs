@@ -3,16 +3,18 @@
 //! # When things are copied
 //!
 //! - [`requests`](super::requests) tells the model *before* a user's write is stored, if the model
-//!   may reject it: a new PV or StorageClass, and an update of a PVC, PV, StorageClass or node.
+//!   may reject it: a new PV or StorageClass, an update of a PVC, PV, StorageClass or node, and the
+//!   deletion of a VolumeAttachment. Evictions and taints go to the model alone.
 //! - [`forward`](super::forward) tells it *after* any other write, whoever has made it: a new pod or
-//!   PVC, and every deletion. That happens with each creation by a user, and in each round of the
+//!   PVC, and any other deletion. That happens with each creation by a user, and in each round of the
 //!   controllers.
 //! - [`mirror`](super::mirror) writes back after each step of the model, for the objects that differ
 //!   from the step before. It then has the kubelets sync the pods that have changed.
 //!
 //! # Who owns a field
 //!
-//! Whatever is not listed belongs to the store, and the model never hears of it.
+//! Whatever is not listed belongs to the store. [`convert`](super::convert) has the exact fields that
+//! the model gets.
 //!
 //! | Pod | Owner | Copied |
 //! |---|---|---|
@@ -25,20 +27,22 @@
 //! | PVC | Owner | Copied |
 //! |---|---|---|
 //! | `spec` | Store | At creation. Of an update, the size, class and PV |
-//! | `spec.volumeName`, `spec.storageClassName` | Model, unless the author sets them | At each change |
-//! | The annotations in [`claim`](crate::objects::claim) | Model | At each change |
+//! | `spec.volumeName`, `spec.storageClassName` | Model, which starts with the author's | At each change |
+//! | The annotation `selected-node` | Model | At each change |
+//! | The other annotations in [`claim`](crate::objects::claim) | The mirror | Added once, and never removed |
 //! | Deletion | Store | At once. The model's removal takes off `pvc-protection` |
 //! | `status` | Model | At each change. Custom conditions stay, and `Lost` is added here |
 //!
 //! | PV | Owner | Copied |
 //! |---|---|---|
-//! | `spec` and labels | Store. The model prints a provisioned one once | At creation and each update |
+//! | `spec` and labels | Store. The model prints a provisioned one once | At creation. Of an update, all but the source. A new `nodeAffinity` is refused |
 //! | Its source, such as `spec.csi` | Store | Once, to the runtime. The model gets driver and handle |
-//! | `spec.claimRef`, `spec.capacity` | Model. A user's change is a command | At each change |
+//! | `spec.claimRef`, `spec.capacity` | Model. A user's change is a command | At each change, but only a user or the recycler clears `claimRef` |
 //! | Deletion | Either can start it | At once. The model's removal takes off `pv-protection` |
 //! | `status` | Model, but the [`recycler`](super::recycler) can fail it | At each change |
 //!
-//! VolumeAttachments, CSINodes and the `spec` and `status` of nodes are printed from the model.
+//! VolumeAttachments, CSINodes and the `spec` and `status` of nodes are printed from the model. The
+//! labels of a node belong to the store, and are copied at each update.
 //!
 //! # What the model cannot know
 //!

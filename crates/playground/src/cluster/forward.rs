@@ -77,7 +77,7 @@ fn forward_deletion(cluster: &mut Cluster, change: &Change) {
     };
     let has_started = change.old.as_ref().is_none_or(|old| !old.is_terminating());
     let command = match id {
-        ModelId::Pod(id) if object.is_past_grace() => Command::ForceDeletePod(id),
+        ModelId::Pod(id) if object.has_zero_grace() => Command::ForceDeletePod(id),
         ModelId::Pod(id) if has_started => Command::DeletePod(id),
         ModelId::Claim(id) if is_removed => Command::ForceDeleteClaim(id),
         ModelId::Claim(id) if has_started => Command::DeleteClaim(id),

@@ -143,7 +143,7 @@ fn mirror_pod(cluster: &mut Cluster, id: PodId, pod: &Pod) {
     }
 }
 
-/// Carries out the events that change disks or processes.
+/// Carries out the events that destroy a disk or a node's processes. [`claims`] lets a disk grow.
 fn apply_to_machines(cluster: &mut Cluster, event: &Event) {
     match (event.kind, event.refs.volume, event.refs.node) {
         (EventKind::VolumeDeleted, Some(volume), _) => {

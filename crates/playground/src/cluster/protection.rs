@@ -34,7 +34,7 @@ pub(super) fn sync(cluster: &mut Cluster) {
 pub(super) fn protects(pod: &Object, claim: &Key) -> bool {
     pod.node_name().is_some()
         && pod.claims().any(|(volume, key)| {
-            key == *claim && !(pod.is_past_grace() && volume["ephemeral"].is_object())
+            key == *claim && !(pod.has_zero_grace() && volume["ephemeral"].is_object())
         })
 }
 

@@ -1,7 +1,7 @@
 //! The API server's handlers for a user's create, update and delete.
 //!
 //! A request is validated by the store, checked by [`admission`], and offered to the model if that
-//! may reject it. Only then is it stored. A rejected request changes nothing.
+//! may reject it. Only then is it stored. A rejected request stores nothing.
 //!
 //! Source: Kubernetes v1.34 `apiserver/pkg/endpoints/handlers`.
 

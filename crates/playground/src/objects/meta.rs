@@ -82,7 +82,7 @@ pub(crate) trait ResourceExt: JsonExt {
     }
 
     /// Returns whether it is being deleted, and only finalizers can still keep it.
-    fn is_past_grace(&self) -> bool {
+    fn has_zero_grace(&self) -> bool {
         self.deletion_grace_seconds() == Some(0)
     }
 

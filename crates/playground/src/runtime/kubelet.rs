@@ -1,7 +1,8 @@
 //! The kubelet's pod workers, which keep the containers of each pod as its spec wants them.
 //!
-//! The model decides when a pod's volumes are ready, and when the pod starts and stops. From there
-//! on, each [sync](Runtime::sync_pod) goes through the steps of the real one:
+//! The model decides when a pod's volumes are ready, and when the pod starts and stops. The files
+//! are mounted here only while its `process_running` holds, which begins after the model's own mount
+//! and ends before its unmount. Each [sync](Runtime::sync_pod) goes through the real steps:
 //!
 //! | Step | Module |
 //! |---|---|

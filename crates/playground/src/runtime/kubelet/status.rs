@@ -171,7 +171,7 @@ impl PodSync<'_> {
     fn phase(&self) -> &'static str {
         let (_, main) = self.init_and_main_containers();
         // Only a finalizer keeps the object of such a pod.
-        let is_shut_down = self.object.is_past_grace() && !self.pod.process_running;
+        let is_shut_down = self.object.has_zero_grace() && !self.pod.process_running;
         match self.pod.phase {
             PodPhase::Succeeded => "Succeeded",
             PodPhase::Failed => "Failed",

@@ -167,8 +167,8 @@ impl PodSync<'_> {
         }
     }
 
-    /// Removes the directory of a pod that has ended, and then completes the deletion of its
-    /// object. Finalizers do not delay this, but a user's mount in that directory does.
+    /// Removes the directory of a pod that has ended. Finalizers do not delay this, but a user's
+    /// mount in that directory does. Only then has the mirror left the object for this to delete.
     pub(super) fn tear_down(&mut self) {
         if !self.runtime.host_mounts(self.world, self.id).is_empty() {
             self.runtime
