@@ -16,6 +16,7 @@
 
 pub(crate) mod claim;
 pub(crate) mod class;
+pub(crate) mod container;
 pub(crate) mod meta;
 pub(crate) mod node;
 pub(crate) mod pod;
@@ -28,6 +29,7 @@ pub(crate) mod workload;
 
 pub(crate) use claim::{ClaimExt, StorageExt};
 pub(crate) use class::ClassExt;
+pub(crate) use container::ContainerExt;
 pub(crate) use meta::ResourceExt;
 pub(crate) use node::NodeExt;
 pub(crate) use pod::{PodExt, PodSpecExt};

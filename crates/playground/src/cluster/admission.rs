@@ -7,7 +7,9 @@ use super::{convert, fields};
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::limits;
-use crate::objects::{ClaimExt, ClassExt, PodExt, PodSpecExt, WorkloadExt, claim, meta, service};
+use crate::objects::{
+    ClaimExt, ClassExt, ContainerExt, PodExt, PodSpecExt, WorkloadExt, claim, meta, service,
+};
 use crate::store::{Key, Kind, Object, Store};
 use serde_json::Value;
 use tsunagu_i18n::localized;
@@ -119,7 +121,7 @@ fn check_limits(key: &Key, spec: &Value) -> Result {
     }
     let propagates = |mount: &&Value| !matches!(mount.text("/mountPropagation"), "" | "None");
     for container in spec.all_containers() {
-        let mounts = container.items("/volumeMounts").iter();
+        let mounts = container.volume_mounts().iter();
         if mounts.filter(propagates).count() > limits::PROPAGATIONS {
             let field = format!("mountPropagation × {}", limits::PROPAGATIONS + 1);
             return Err(key.not_simulated(&field));
@@ -136,10 +138,12 @@ fn check_runtime_class(key: &Key, spec: &Value, store: &Store) -> Result {
     if store.get(&Kind::RUNTIME_CLASS.key("", name)).is_none() {
         return Err(key.not_simulated("runtimeClassName"));
     }
-    let is_privileged = |container: &Value| container.at("/securityContext/privileged") == true;
     let is_host_path = |volume: &Value| volume["hostPath"].is_object();
     let ways_out = [
-        ("privileged", spec.all_containers().any(is_privileged)),
+        (
+            "privileged",
+            spec.all_containers().any(ContainerExt::is_privileged),
+        ),
         ("hostPath", spec.volumes().iter().any(is_host_path)),
         ("hostPID", spec.uses_host_pid()),
         ("hostNetwork", spec.uses_host_network()),

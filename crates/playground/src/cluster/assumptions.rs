@@ -4,7 +4,9 @@
 use super::{Cluster, drivers, fields, platforms, provisioner};
 use crate::json::JsonExt;
 use crate::notes::Notes;
-use crate::objects::{ClassExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt, WorkloadExt};
+use crate::objects::{
+    ClassExt, ContainerExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt, WorkloadExt,
+};
 use crate::runtime::{Source, is_valid_image, surely_exists};
 use crate::store::{Kind, Object};
 use tsunagu_i18n::{Text, localized};
@@ -57,7 +59,7 @@ fn image_notes(object: &Object) -> impl Iterator<Item = Text> {
     object
         .pod_spec()
         .all_containers()
-        .map(|container| container.text("/image"))
+        .map(ContainerExt::image)
         .filter(|image| is_valid_image(image) && !surely_exists(image))
         .map(|image| {
             localized!(
@@ -102,7 +104,7 @@ fn hidden_program_notes(object: &Object) -> impl Iterator<Item = Text> {
     object
         .pod_spec()
         .all_containers()
-        .flat_map(|container| container.items("/volumeMounts"))
+        .flat_map(ContainerExt::volume_mounts)
         .map(|mount| normalize(mount.text("/mountPath")))
         .filter(|path| PROGRAM_DIRECTORIES.contains(&path.as_str()))
         .map(|path| {

@@ -3,9 +3,11 @@
 
 use super::{Cluster, NAMESPACES, snapshots};
 use crate::json::JsonExt;
-use crate::objects::pod::{mount_path, volume_uses};
+use crate::objects::container::mount_path;
 use crate::objects::selector::selects;
-use crate::objects::{PodSpecExt, ResourceExt, SnapshotExt, VolumeExt, WorkloadExt, workload};
+use crate::objects::{
+    ContainerExt, PodSpecExt, ResourceExt, SnapshotExt, VolumeExt, WorkloadExt, workload,
+};
 use crate::store::{Kind, Object};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -119,7 +121,7 @@ impl Cluster {
         let first_container = pod.spec().containers().first()?;
         Some(PodDetails {
             short_name: self.short_name(pod).into(),
-            image: first_container.text("/image").into(),
+            image: first_container.image().into(),
             is_outdated: self.is_outdated(pod),
             mounts: mounted_claims(pod),
         })
@@ -248,7 +250,11 @@ impl Cluster {
 fn mounted_claims(pod: &Object) -> Vec<(String, String)> {
     let mut mounts = Vec::new();
     for (volume, claim) in pod.claims() {
-        let mut uses = pod.spec().containers().iter().flat_map(volume_uses);
+        let mut uses = pod
+            .spec()
+            .containers()
+            .iter()
+            .flat_map(ContainerExt::volume_uses);
         if let Some(first) = uses.find(|mount| mount["name"] == volume["name"]) {
             mounts.push((claim.name.to_string(), mount_path(first).into()));
         }

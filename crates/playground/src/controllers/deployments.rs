@@ -18,7 +18,6 @@ use crate::store::{Kind, Object};
 use serde_json::{Value, json};
 use std::cmp::Ordering;
 
-const AVAILABLE: &str = "/status/availableReplicas";
 /// The annotation with the `replicas` of the Deployment when it last scaled a ReplicaSet.
 const DESIRED: &str = "/metadata/annotations/deployment.kubernetes.io~1desired-replicas";
 /// The annotation with the sum of [`DESIRED`] and `maxSurge`.
@@ -136,7 +135,7 @@ impl<'a, 'b> Rollout<'a, 'b> {
 
         let mut patch = json!({
             "metadata": {"annotations": deployment.at(meta::ANNOTATIONS)},
-            "spec": {"minReadySeconds": deployment.at("/spec/minReadySeconds")},
+            "spec": {"minReadySeconds": deployment.at(workload::MIN_READY_SECONDS)},
         });
         for annotation in OWN_ANNOTATIONS {
             patch.set(annotation, Value::Null);

@@ -127,27 +127,3 @@ pub(crate) trait PodSpecExt: JsonExt {
 }
 
 impl PodSpecExt for Value {}
-
-/// Returns whether an init container keeps running beside the others.
-pub(crate) fn is_sidecar(container: &Value) -> bool {
-    container["restartPolicy"] == "Always"
-}
-
-/// Returns the `volumeMounts` of a container, and then its `volumeDevices`.
-pub(crate) fn volume_uses(container: &Value) -> impl Iterator<Item = &Value> {
-    let mounts = container.items("/volumeMounts");
-    mounts.iter().chain(container.items("/volumeDevices"))
-}
-
-/// Returns the path in the container of one of its [`volume_uses`].
-pub(crate) fn mount_path(volume_use: &Value) -> &str {
-    let path = volume_use.get("devicePath");
-    path.unwrap_or(&volume_use["mountPath"]).text("")
-}
-
-/// Splits an image such as `docker.io/library/postgres:16` into its last name, and its tag or
-/// digest, which may be empty.
-pub(crate) fn parse_image(image: &str) -> (&str, &str) {
-    let name = image.rsplit('/').next().unwrap_or_default();
-    name.split_once([':', '@']).unwrap_or((name, ""))
-}

@@ -9,6 +9,13 @@ use serde_json::Value;
 pub(crate) const REPLICAS: &str = "/spec/replicas";
 pub(crate) const TEMPLATE: &str = "/spec/template";
 pub(crate) const PAUSED: &str = "/spec/paused";
+pub(crate) const MIN_READY_SECONDS: &str = "/spec/minReadySeconds";
+
+/// The number of active pods that it has. The next three count some of those.
+pub(crate) const EXISTING: &str = "/status/replicas";
+pub(crate) const READY: &str = "/status/readyReplicas";
+pub(crate) const AVAILABLE: &str = "/status/availableReplicas";
+pub(crate) const UPDATED: &str = "/status/updatedReplicas";
 
 /// The annotation that `kubectl rollout history` shows.
 pub(crate) const CHANGE_CAUSE: &str = "/metadata/annotations/kubernetes.io~1change-cause";
@@ -60,7 +67,7 @@ pub(crate) trait WorkloadExt: ResourceExt {
     }
 
     fn min_ready_seconds(&self) -> u64 {
-        self.count("/spec/minReadySeconds")
+        self.count(MIN_READY_SECONDS)
     }
 
     /// Returns whether the rollout of a Deployment is paused.
@@ -76,6 +83,11 @@ pub(crate) trait WorkloadExt: ResourceExt {
     /// Returns the settings of that strategy, or null.
     fn rolling_update(&self) -> &Value {
         self.at("/spec/updateStrategy/rollingUpdate")
+    }
+
+    /// Returns the name of the ControllerRevision that a StatefulSet had before its rollout.
+    fn current_revision(&self) -> &str {
+        self.text("/status/currentRevision")
     }
 
     /// Returns the number of a ReplicaSet or a ControllerRevision in the rollout history.

@@ -17,7 +17,7 @@ use super::ProcessId;
 use super::images::Image;
 use super::kubelet::{Observation, Probes};
 use super::mounts::Binding;
-use crate::objects::pod::is_sidecar;
+use crate::objects::ContainerExt;
 use serde_json::{Value, json};
 use std::rc::Rc;
 use tsunagu_databases::Server;
@@ -157,7 +157,7 @@ impl Container {
     /// Returns its `ContainerStatus`, with null for a missing field. `pending_reason` is why it
     /// waits until it first runs.
     pub(super) fn status(&self, spec: &Value, is_init: bool, pending_reason: &str) -> Value {
-        let is_ready = if is_init && !is_sidecar(spec) {
+        let is_ready = if is_init && !spec.is_sidecar() {
             self.has_succeeded()
         } else {
             self.is_running() && self.probes.is_ready()
@@ -165,7 +165,7 @@ impl Container {
         let last_state = self.last_exit.map(|exit| self.terminated_state(exit));
         json!({
             "containerID": self.has_started().then(|| self.container_id()),
-            "image": spec["image"],
+            "image": spec.image(),
             "lastState": last_state.unwrap_or(json!({})),
             "name": spec["name"],
             "ready": is_ready,

@@ -7,7 +7,7 @@
 use super::{Container, Place, Runtime, programs, to_unix};
 use crate::error::suggestion_line;
 use crate::json::JsonExt;
-use crate::objects::{PodSpecExt, ResourceExt};
+use crate::objects::{ContainerExt, PodSpecExt, ResourceExt};
 use crate::store::{Object, Store};
 use crate::typos::correct_program;
 use tsunagu_databases::ENTRY_POINT;
@@ -85,7 +85,7 @@ impl<'a> Host<'a> {
         if let Place::Container(_, index) = self.place
             && let Some(pod) = self.own_pod()
             && let Some(container) = pod.spec().all_containers().nth(index)
-            && container.at("/securityContext/privileged") != true
+            && !container.is_privileged()
         {
             let added = container.items("/securityContext/capabilities/add");
             if !added.is_empty() {

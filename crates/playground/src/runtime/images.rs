@@ -4,7 +4,7 @@
 //!
 //! Not modeled: their files and programs. Every container gets the same shell and utilities.
 
-use crate::objects::pod::parse_image;
+use crate::objects::container::parse_image;
 use crate::yaml::built_in;
 use serde::Deserialize;
 use std::collections::BTreeMap;

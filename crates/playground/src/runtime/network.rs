@@ -12,7 +12,7 @@ use super::kubelet::PodSandbox;
 use super::{Container, Host, Place, node_of};
 use crate::json::JsonExt;
 use crate::objects::selector::has_labels;
-use crate::objects::{PodExt, PodSpecExt, ResourceExt, ServiceExt};
+use crate::objects::{ContainerExt, PodExt, PodSpecExt, ResourceExt, ServiceExt};
 use crate::store::{Kind, Object, Store};
 use serde_json::Value;
 use tsunagu_i18n::localized;
@@ -56,12 +56,9 @@ pub(super) fn pod_address(world: &World, id: PodId, sandbox: &PodSandbox) -> Str
 /// that no container has.
 pub(crate) fn target_port(service_port: &Value, pod: &Object) -> u64 {
     let target = &service_port["targetPort"];
-    let containers = pod.spec().all_containers();
-    let mut ports = containers.flat_map(|container| container.items("/ports"));
-    match ports.find(|port| port["name"] == *target) {
-        Some(port) => port.count("/containerPort"),
-        None => target.as_u64().unwrap_or_default(),
-    }
+    let mut containers = pod.spec().all_containers();
+    let named = containers.find_map(|container| container.named_port(target));
+    named.or(target.as_u64()).unwrap_or_default()
 }
 
 /// Returns the pods that a Service selects, sorted by name, each with whether it gets requests.

@@ -20,7 +20,7 @@ pub(crate) use errors::{check_nfs, unprocessed};
 use super::storage::DEVICE_PREFIX;
 use super::{Runtime, node_disk, node_of, to_unix};
 use crate::json::JsonExt;
-use crate::objects::{PodSpecExt, ResourceExt};
+use crate::objects::{ContainerExt, PodSpecExt, ResourceExt};
 use crate::store::{Object, Store};
 use errors::{FailedMount, MountStep};
 use serde_json::Value;
@@ -95,7 +95,11 @@ impl Runtime {
         let mut mounted = BTreeMap::new();
         for volume in pod.spec().volumes() {
             let name = volume.text("/name");
-            if !is_used_in(&pod, "volumeMounts", name) && !is_used_in(&pod, "volumeDevices", name) {
+            let mut uses = pod
+                .spec()
+                .all_containers()
+                .flat_map(ContainerExt::volume_uses);
+            if !uses.any(|entry| entry["name"] == name) {
                 continue;
             }
             let old = before.as_ref().and_then(|volumes| volumes.get(name));
@@ -171,14 +175,6 @@ impl Runtime {
             let _ = disk.install(&device, Inode::block_device(to_unix(world.now())));
         }
     }
-}
-
-/// Returns whether a container of a pod has a volume in its `volumeMounts` or `volumeDevices`.
-fn is_used_in(pod: &Object, list: &str, volume: &str) -> bool {
-    pod.spec()
-        .all_containers()
-        .flat_map(|container| container[list].items(""))
-        .any(|entry| entry["name"] == volume)
 }
 
 /// Returns a file system in memory, which everybody may write to. `capacity` is in bytes.

@@ -4,7 +4,7 @@
 use super::Session;
 use crate::challenge::data;
 use crate::json::JsonExt;
-use crate::objects::{PodSpecExt, ResourceExt, WorkloadExt};
+use crate::objects::{ContainerExt, PodSpecExt, ResourceExt, WorkloadExt};
 use crate::runtime::is_database;
 use crate::store::{Kind, Object};
 use crate::{Cluster, Inode, has_rows, limits};
@@ -229,7 +229,7 @@ fn data_files(cluster: &Cluster, id: PodId, pod: &Object, mount: &Value) -> Vec<
     let root = cluster.runtime.volume_root(world, id, volume_name);
     let mut files = root.map(Inode::files).unwrap_or_default();
     // The other files of a database change by themselves.
-    if is_database(first_container(pod).text("/image")) {
+    if is_database(first_container(pod).image()) {
         files.retain(|(_, data)| has_rows(data));
     }
     files.retain(|(_, data)| data.len() <= limits::FILE_BYTES as u64);
@@ -251,7 +251,7 @@ fn data_mounts(pod: &Object) -> Vec<DataMount<'_>> {
         return Vec::new();
     };
     first_container(pod)
-        .items("/volumeMounts")
+        .volume_mounts()
         .iter()
         .filter(|mount| holds_data(pod, mount))
         .map(|mount| DataMount {

@@ -7,10 +7,10 @@
 use super::content_of;
 use crate::cluster::{Cluster, machines};
 use crate::json::JsonExt;
-use crate::objects::values::bytes;
+use crate::objects::values::{bytes, quantity};
 use crate::objects::{ClaimExt, ClassExt, SnapshotExt};
 use crate::store::{Kind, Object, Store};
-use tsunagu_model::cluster::{Quantity, VolumeId};
+use tsunagu_model::cluster::VolumeId;
 use tsunagu_shell::Inode;
 
 /// Returns the provisioner's words for why it cannot copy the data source of a PVC, if so.
@@ -58,8 +58,7 @@ fn check_snapshot(store: &Store, claim: &Object, class: &Object) -> Result<(), S
         ));
     }
 
-    let requested = Quantity::parse(claim.requested_storage().text(""));
-    let requested = requested.map_or(0, |size| bytes(&size));
+    let requested = quantity(claim.requested_storage()).map_or(0, |size| bytes(&size));
     let size = content.count("/status/restoreSize");
     if requested < size {
         return Err(format!(

@@ -5,14 +5,12 @@
 //! Not modeled: the reasons `NewReplicaSetCreated`, `FoundNewReplicaSet` and
 //! `ReplicaSetCreateError`.
 
-use super::{AVAILABLE, Rollout};
+use super::Rollout;
 use crate::json::{JsonExt, non_zero};
+use crate::objects::workload::{AVAILABLE, EXISTING, READY};
 use crate::objects::{ResourceExt, WorkloadExt, workload};
 use serde_json::{Value, json};
 use tsunagu_printer::yaml::timestamp;
-
-/// The number of active pods that a ReplicaSet has.
-const EXISTING: &str = "/status/replicas";
 
 // The reasons of the `Progressing` condition.
 const UPDATED: &str = "ReplicaSetUpdated";
@@ -38,7 +36,7 @@ impl Rollout<'_, '_> {
         let mut status = json!({
             "availableReplicas": non_zero(available),
             "observedGeneration": deployment.generation(),
-            "readyReplicas": non_zero(self.total("/status/readyReplicas")),
+            "readyReplicas": non_zero(self.total(READY)),
             "replicas": non_zero(self.total(EXISTING)),
             "unavailableReplicas": non_zero(unavailable),
             "updatedReplicas": non_zero(self.of_new(EXISTING)),

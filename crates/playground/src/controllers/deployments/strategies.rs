@@ -3,8 +3,9 @@
 //! Source: Kubernetes v1.34 `rolling.go`, `recreate.go` and `sync.go` in
 //! `pkg/controller/deployment`.
 
-use super::{AVAILABLE, DESIRED, MAX, Rollout};
+use super::{DESIRED, MAX, Rollout};
 use crate::json::JsonExt;
+use crate::objects::workload::AVAILABLE;
 use crate::objects::workload::REPLICAS;
 use crate::objects::{PodExt, WorkloadExt};
 use crate::store::{Kind, Object};

@@ -33,7 +33,7 @@ pub(crate) fn update_revision(api: &mut Api<'_>, set: &Object) -> Option<Object>
 
 /// Returns the revision that the status names as the one from before the rollout.
 pub(super) fn current<'s>(store: &'s Store, set: &Object) -> Option<&'s Object> {
-    let name = set.text("/status/currentRevision");
+    let name = set.current_revision();
     store.get(&set.key.sibling(Kind::CONTROLLER_REVISION, name))
 }
 

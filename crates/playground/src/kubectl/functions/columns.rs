@@ -4,8 +4,7 @@
 
 use super::text::{NONE, or_none};
 use crate::json::{JsonExt, plain};
-use crate::objects::pod::is_sidecar;
-use crate::objects::{NodeExt, PodExt, PodSpecExt, ResourceExt, meta};
+use crate::objects::{ContainerExt, NodeExt, PodExt, PodSpecExt, ResourceExt, meta};
 use serde_json::Value;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;
@@ -130,7 +129,7 @@ pub(super) fn pod_readiness(pod: &Value) -> String {
     let mut ready = statuses.filter(|status| is_ready(status)).count();
     let mut total = pod.spec().containers().len();
     for (index, container) in pod.spec().init_containers().iter().enumerate() {
-        if is_sidecar(container) {
+        if container.is_sidecar() {
             let status = pod.init_container_statuses().get(index);
             ready += usize::from(status.is_some_and(is_ready));
             total += 1;
@@ -182,7 +181,8 @@ fn init_status(pod: &Value) -> Option<String> {
     let statuses = pod.init_container_statuses();
     for (index, status) in statuses.iter().enumerate() {
         let is_done = status.at("/state/terminated/exitCode") == 0
-            || (containers.get(index).is_some_and(is_sidecar) && status["started"] == true);
+            || (containers.get(index).is_some_and(ContainerExt::is_sidecar)
+                && status["started"] == true);
         if !is_done {
             return Some(match state_reason(status) {
                 None | Some(POD_INITIALIZING) => format!("Init:{index}/{}", statuses.len()),

@@ -9,6 +9,7 @@ use crate::json::JsonExt;
 use crate::kubectl::Kubectl;
 use crate::kubectl::args::Changes;
 use crate::kubectl::send::UpdateWords;
+use crate::objects::container;
 use crate::objects::pod::CONTAINER_LISTS;
 use crate::store::Object;
 use crate::store::validate::items_mut;
@@ -45,7 +46,7 @@ fn with_images(object: &Object, changes: &[String]) -> Result<Value> {
         for list in CONTAINER_LISTS {
             for container in items_mut(&mut manifest, &format!("{pod_spec}/{list}")) {
                 if name == "*" || container["name"] == name {
-                    container.set("/image", image);
+                    container.set(container::IMAGE, image);
                     is_found = true;
                 }
             }

@@ -4,8 +4,7 @@
 
 use super::PodSync;
 use crate::json::JsonExt;
-use crate::objects::pod::is_sidecar;
-use crate::objects::{PodSpecExt, ResourceExt};
+use crate::objects::{ContainerExt, PodSpecExt, ResourceExt};
 use crate::runtime::container::{Exit, KILLED, State};
 use crate::runtime::{ProcessId, from_unix};
 use serde_json::Value;
@@ -42,7 +41,7 @@ impl PodSync<'_> {
         let container = self.container(index);
         if !self.is_init(index) {
             true
-        } else if is_sidecar(spec) {
+        } else if spec.is_sidecar() {
             container.has_started() && container.probes.has_started()
         } else {
             container.has_succeeded()
@@ -73,7 +72,7 @@ impl PodSync<'_> {
     fn step(&mut self, index: usize, spec: &Value, may_start: bool) -> bool {
         let container = self.container(index);
         // The image is the only field of a container that an update can change.
-        let is_outdated = spec["image"] != container.image;
+        let is_outdated = spec.image() != container.image;
         match container.state {
             State::Running { process, .. } => self.end_if_due(index, process, is_outdated),
             _ if self.sandbox().is_stopping => false,
@@ -121,7 +120,7 @@ impl PodSync<'_> {
         // A container that was stopped for a probe has failed, even if it has exited with 0.
         let has_failed = exit.code != 0 || self.container(index).kill_at.is_some();
         match self.object.spec().restart_policy() {
-            _ if is_sidecar(spec) => true,
+            _ if spec.is_sidecar() => true,
             "Never" => false,
             "Always" if !self.is_init(index) => true,
             _ => has_failed,

@@ -8,7 +8,7 @@
 
 use super::{PodSync, root_disk};
 use crate::json::JsonExt;
-use crate::objects::values::{bytes, duration};
+use crate::objects::values::{bytes, duration, quantity};
 use crate::objects::{PodSpecExt, ResourceExt};
 use crate::runtime::Runtime;
 use crate::runtime::container::KILLED;
@@ -89,8 +89,7 @@ impl Runtime {
 
         let containers = sandbox.pod.spec().containers().iter();
         let limit = containers
-            .map(|container| container.text("/resources/limits/ephemeral-storage"))
-            .filter_map(|limit| Quantity::parse(limit).ok())
+            .filter_map(|container| quantity(container.at("/resources/limits/ephemeral-storage")))
             .map(|limit| bytes(&limit))
             .reduce(u64::saturating_add)?;
         for index in 0..sandbox.containers.len() {

@@ -8,6 +8,7 @@
 use super::{PodSync, Probes, root_disk};
 use crate::error::{describe_abort, suggestion};
 use crate::json::JsonExt;
+use crate::objects::{ContainerExt, container};
 use crate::runtime::container::environment::{command, environment};
 use crate::runtime::container::file_system::file_system;
 use crate::runtime::container::{ConfigError, Log, START_ERROR, State};
@@ -134,7 +135,7 @@ impl PodSync<'_> {
 
     /// Leaves a container waiting for the next sync, and says why unless that has not changed.
     fn wait_for_retry(&mut self, index: usize, spec: &Value, error: CreateError) {
-        let image = &spec["image"];
+        let image = spec.at(container::IMAGE);
         let (reason, message) = match &error {
             CreateError::InvalidImage => (
                 "InvalidImageName",
@@ -185,7 +186,7 @@ impl PodSync<'_> {
         };
         container.seed = hash(&format!("{} {index} {}", pod.uid(), container.restarts));
         container.start_error = None;
-        container.image = spec.text("/image").into();
+        container.image = spec.image().into();
         container.image_facts = Rc::new(config.image);
         container.command = command;
         container.environment = config.environment;
@@ -195,7 +196,7 @@ impl PodSync<'_> {
         container.probes = Probes::new(spec, now);
         container.kill_at = None;
 
-        let (image, name) = (&spec["image"], spec.text("/name"));
+        let (image, name) = (spec.at(container::IMAGE), spec.text("/name"));
         let pulled = format!("Container image {image} already present on machine");
         self.record("Pulled", pulled);
         self.record("Created", format!("Created container: {name}"));
@@ -239,7 +240,7 @@ impl PodSync<'_> {
 
 /// Stands for the pull of a container's image.
 fn find_image(spec: &Value) -> Result<Image, CreateError> {
-    let reference = spec.text("/image");
+    let reference = spec.image();
     if is_valid_image(reference) {
         Ok(Image::new(reference))
     } else {

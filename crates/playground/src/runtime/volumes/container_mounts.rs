@@ -6,7 +6,8 @@
 use super::{MountedVolume, pod_directory, tmpfs};
 use crate::json::JsonExt;
 use crate::limits;
-use crate::objects::pod::{mount_path, volume_uses};
+use crate::objects::ContainerExt;
+use crate::objects::container::mount_path;
 use crate::runtime::container::ConfigError;
 use crate::runtime::container::environment::expand;
 use crate::runtime::kubelet::PodSandbox;
@@ -69,7 +70,7 @@ impl Runtime {
         pod: PodId,
         request: MountRequest<'_>,
     ) -> Result<MountTable, ContainerMountError> {
-        let mut uses: Vec<&Value> = volume_uses(request.spec).collect();
+        let mut uses: Vec<&Value> = request.spec.volume_uses().collect();
         // A parent sorts first, so it does not cover what is mounted below it.
         uses.sort_by_cached_key(|volume_use| target_of(volume_use));
 

@@ -3,11 +3,9 @@
 //! Source: Kubernetes v1.34 `pkg/volume/emptydir`.
 
 use super::{Backing, MEMORY_BYTES, MountedVolume, Mounter, tmpfs};
-use crate::json::JsonExt;
-use crate::objects::values::bytes;
+use crate::objects::values::{bytes, quantity};
 use crate::runtime::mounts::template;
 use serde_json::Value;
-use tsunagu_model::cluster::Quantity;
 use tsunagu_shell::Mount;
 
 pub(super) const PLUGIN: &str = "empty-dir";
@@ -16,7 +14,7 @@ impl Mounter<'_> {
     pub(super) fn mount_empty_dir(&mut self, source: &Value) -> Result<MountedVolume, String> {
         let path = self.directory(PLUGIN);
         let on_disk = self.open_host_path(&path, "DirectoryOrCreate", 0o777)?;
-        let size_limit = Quantity::parse(source.text("/sizeLimit")).ok();
+        let size_limit = quantity(&source["sizeLimit"]);
         let is_shared_with_node = template(self.pod, &self.name, &Value::Null).shares_empty_dir();
         if is_shared_with_node && source["medium"] != "Memory" {
             self.apply_fs_group(&on_disk);

@@ -5,10 +5,10 @@
 
 use super::errors::{MountStep, check_disk, check_nfs, mount_failed, mount_options};
 use super::host_path::DIRECTORY_MODE;
-use super::{Backing, MountedVolume, Mounter, is_used_in};
+use super::{Backing, MountedVolume, Mounter};
 use crate::json::JsonExt;
 use crate::objects::volume::csi_source;
-use crate::objects::{ResourceExt, StorageExt, VolumeExt};
+use crate::objects::{ContainerExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt};
 use crate::runtime::Source;
 use crate::runtime::storage::{BLOCK_DEVICE, NFS};
 use crate::store::{Kind, Object};
@@ -63,7 +63,9 @@ impl<'a> Mounter<'a> {
             .ok_or_else(|| format!("error processing PVC {namespace}/{name}: PVC is not bound"))?;
 
         let name = &self.name;
-        let is_used_as_device = is_used_in(self.pod, "volumeDevices", name);
+        let containers = self.pod.spec().all_containers();
+        let mut devices = containers.flat_map(ContainerExt::volume_devices);
+        let is_used_as_device = devices.any(|device| device["name"] == *name);
         let (mode, list) = match (persistent.is_block(), is_used_as_device) {
             (false, true) => ("Filesystem", "volumeDevices"),
             (true, false) => ("Block", "volumeMounts"),

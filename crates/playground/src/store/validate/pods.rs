@@ -7,7 +7,7 @@ use super::items_mut;
 use super::rules::compare;
 use crate::json::{JsonExt, non_empty};
 use crate::objects::pod::{self, CONTAINER_LISTS};
-use crate::objects::{PodSpecExt, ResourceExt, meta};
+use crate::objects::{PodSpecExt, ResourceExt, container, meta};
 use serde_json::{Value, json};
 use std::cmp::Ordering;
 use tsunagu_model::cluster::Taint;
@@ -21,7 +21,7 @@ pub(super) fn set_defaults(pod: &mut Value) {
         for container in items_mut(pod, &format!("/spec/{list}")) {
             request_limits(container);
             if uses_host_network {
-                for port in items_mut(container, "/ports") {
+                for port in items_mut(container, container::PORTS) {
                     port.set_default("/hostPort", port["containerPort"].clone());
                 }
             }

@@ -6,8 +6,8 @@ use super::errors::Errors;
 use super::paths::join;
 use super::rules::compare;
 use crate::json::{JsonExt, plain};
-use crate::objects::PodSpecExt;
 use crate::objects::selector::selects;
+use crate::objects::{ContainerExt, PodSpecExt};
 use crate::schedule::{Schedule, ScheduleError};
 use crate::store::schema::Type;
 use serde_json::{Value, json};
@@ -122,7 +122,7 @@ impl Errors {
     fn check_pod(&mut self, spec: &Value, path: &str) {
         let host_ports = spec
             .all_containers()
-            .flat_map(|container| container.items("/ports"))
+            .flat_map(ContainerExt::container_ports)
             .filter(|port| port["hostPort"].is_number());
         self.check_unique(
             host_ports,

@@ -8,7 +8,7 @@ use super::{WorkloadAction, check_action};
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::kubectl::Kubectl;
-use crate::objects::{ResourceExt, WorkloadExt};
+use crate::objects::{ResourceExt, WorkloadExt, workload};
 use crate::store::{Kind, Object};
 use tsunagu_model::time::Millis;
 
@@ -68,9 +68,9 @@ fn progress(object: &Object) -> Result<RolloutStatus> {
 
 fn deployment_progress(deployment: &Object) -> RolloutStatus {
     let desired = deployment.replicas();
-    let total = deployment.count("/status/replicas");
-    let updated = deployment.count("/status/updatedReplicas");
-    let available = deployment.count("/status/availableReplicas");
+    let total = deployment.count(workload::EXISTING);
+    let updated = deployment.count(workload::UPDATED);
+    let available = deployment.count(workload::AVAILABLE);
 
     let subject = format!("deployment \"{}\"", deployment.key.name);
     let reason = if updated < desired {
@@ -103,8 +103,8 @@ fn daemon_set_progress(set: &Object) -> RolloutStatus {
 
 fn stateful_set_progress(set: &Object) -> RolloutStatus {
     let desired = set.replicas();
-    let ready = set.count("/status/readyReplicas");
-    let updated = set.count("/status/updatedReplicas");
+    let ready = set.count(workload::READY);
+    let updated = set.count(workload::UPDATED);
     if ready < desired {
         return Waiting(format!(
             "Waiting for {} pods to be ready...",
@@ -130,7 +130,7 @@ fn stateful_set_progress(set: &Object) -> RolloutStatus {
 
     let revision = set.text("/status/updateRevision");
     let pods = format!("{updated} pods at revision {revision}...");
-    if set.text("/status/currentRevision") == revision {
+    if set.current_revision() == revision {
         Done(format!("statefulset rolling update complete {pods}"))
     } else {
         Waiting(format!(

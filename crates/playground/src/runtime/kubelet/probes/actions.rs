@@ -7,8 +7,10 @@
 
 use super::{Finding, PodSync, Probe, RunningCommand, duration};
 use crate::json::{JsonExt, plain};
+use crate::objects::ContainerExt;
 use crate::runtime::Host;
 use crate::runtime::container::environment::expand;
+use crate::runtime::http::status_code;
 use crate::runtime::kubelet::hooks::exec_command;
 use crate::runtime::network::Listener;
 use serde_json::Value;
@@ -121,11 +123,8 @@ impl PodSync<'_> {
 
 /// Resolves a number, or the name of one of the container's `ports`.
 fn port_number(spec: &Value, port: &Value) -> Result<u64, Abort> {
-    let mut declared = spec.items("/ports").iter();
-    let named = declared.find(|entry| entry["name"] == *port);
-    let number = named.map_or(port, |entry| &entry["containerPort"]);
-    number
-        .as_u64()
+    spec.named_port(port)
+        .or(port.as_u64())
         .ok_or_else(|| Abort::Unsupported(format!("port: {}", plain(port))))
 }
 
@@ -140,7 +139,8 @@ fn http_failure(host: &mut Host<'_>, port: u64, path: &str) -> Result<Option<Str
             connection_refused(&address, port)
         )),
         Some((status, _)) if status.starts_with(['4', '5']) => {
-            Some(format!("HTTP probe failed with statuscode: {status:.3}"))
+            let code = status_code(status);
+            Some(format!("HTTP probe failed with statuscode: {code}"))
         }
         Some(_) => None,
     })
