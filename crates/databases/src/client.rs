@@ -5,7 +5,7 @@
 
 use crate::exit::{Attempt, Exit};
 use crate::gap::Gap;
-use crate::{ConnectError, Connection, Host, Product, Release, Server};
+use crate::{ConnectError, ConnectFailure, Connection, Host, Product, Release, Server};
 use tsunagu_shell::{Call, Files, Line, Prompt, Result, STDERR, Stop};
 
 /// Ends a client without an error.
@@ -60,6 +60,15 @@ impl<R> From<Stop> for Failure<R> {
     }
 }
 
+impl From<ConnectFailure> for Failure<ConnectError> {
+    fn from(failure: ConnectFailure) -> Failure<ConnectError> {
+        match failure {
+            ConnectFailure::NoServer(error) => Failure::Refused(error),
+            ConnectFailure::Stop(stop) => stop.into(),
+        }
+    }
+}
+
 /// Where a client looks for its server.
 #[derive(Clone)]
 pub(crate) struct Target {
@@ -82,9 +91,7 @@ impl Target {
         host: &mut impl Host,
         products: &[Product],
     ) -> std::result::Result<Peer, Failure<ConnectError>> {
-        let connection = host
-            .connect(self.host.as_deref(), self.port)?
-            .map_err(Failure::Refused)?;
+        let connection = host.connect(self.host.as_deref(), self.port)?;
         let refused = || Failure::Refused(ConnectError::Refused(connection.address.clone()));
         let served = host.serve(&connection, |server, _| {
             (server.release().clone(), server.port)

@@ -30,7 +30,7 @@ pub use rows::{has_rows, last_rows};
 pub use server::Server;
 
 use jiff::civil::DateTime;
-use tsunagu_shell::{Abort, Call, Environment, Errno, Files, Result};
+use tsunagu_shell::{Abort, Call, Environment, Errno, Files, Result, Stop};
 
 /// The clients, which run on any machine.
 pub const CLIENTS: [&str; 7] = [
@@ -74,12 +74,12 @@ pub trait Host {
     /// Connects to a port of a host, or without one to the Unix socket of the machine's own server.
     ///
     /// # Errors
-    /// Aborts if the outcome cannot be simulated.
+    /// Fails if no server is reached, or if the outcome cannot be simulated.
     fn connect(
         &mut self,
         host: Option<&str>,
         port: u16,
-    ) -> Result<std::result::Result<Connection, ConnectError>>;
+    ) -> std::result::Result<Connection, ConnectFailure>;
 
     /// Runs an action on a server and on the files of [its environment](Server::environment).
     /// Returns `None` if that server is gone.
@@ -99,6 +99,26 @@ pub struct Connection {
     pub address: String,
     /// The client's IP address as the server sees it, which is empty for a Unix socket.
     pub source: String,
+}
+
+/// Why [`Host::connect`] has returned no connection.
+pub enum ConnectFailure {
+    /// A real client would fail too.
+    NoServer(ConnectError),
+    /// The outcome cannot be simulated.
+    Stop(Stop),
+}
+
+impl From<ConnectError> for ConnectFailure {
+    fn from(error: ConnectError) -> ConnectFailure {
+        ConnectFailure::NoServer(error)
+    }
+}
+
+impl From<Stop> for ConnectFailure {
+    fn from(stop: Stop) -> ConnectFailure {
+        ConnectFailure::Stop(stop)
+    }
 }
 
 /// Why a client has reached no server.

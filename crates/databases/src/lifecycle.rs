@@ -33,7 +33,7 @@ pub(crate) fn run(call: &mut Call<'_>, host: &mut impl Host, release: Release) -
         Ok(server) => server,
         Err(exit) => return exit.report(call),
     };
-    let is_port_taken = matches!(host.connect(Some("127.0.0.1"), server.port), Ok(Ok(_)));
+    let is_port_taken = host.connect(Some("127.0.0.1"), server.port).is_ok();
     if is_port_taken {
         return Err(Gap::SecondServer.into());
     }

@@ -12,7 +12,7 @@ use crate::runtime::network::{LOOPBACK, Listener};
 use crate::runtime::{Container, Host, Place};
 use std::rc::Rc;
 use tsunagu_databases::{
-    ConnectError, Connection, ENTRY_POINT, Host as _, Product, Release, Server,
+    ConnectError, ConnectFailure, Connection, ENTRY_POINT, Host as _, Product, Release, Server,
 };
 use tsunagu_i18n::{Text, localized};
 use tsunagu_shell::{Abort, Call, Environment, Files, Result, Stop};
@@ -82,26 +82,26 @@ impl tsunagu_databases::Host for Host<'_> {
         &mut self,
         name: Option<&str>,
         port: u16,
-    ) -> Result<std::result::Result<Connection, ConnectError>> {
+    ) -> std::result::Result<Connection, ConnectFailure> {
         let Some(name) = name else {
             check_socket(self)?;
-            return Ok(connection(self, self.place, String::new(), String::new()));
+            return connection(self, self.place, String::new(), String::new());
         };
 
-        let Some(address) = self.lookup(name)? else {
-            return Ok(Err(ConnectError::UnknownHost));
-        };
+        let address = self.lookup(name)?.ok_or(ConnectError::UnknownHost)?;
         let source = if address == LOOPBACK {
             LOOPBACK.into()
         } else {
             self.address()
         };
         match self.listener(&address, port.into()) {
-            Ok(Listener::Database(place)) => Ok(connection(self, place, address, source)),
-            Ok(Listener::Refused) => Ok(Err(ConnectError::Refused(address))),
-            Ok(Listener::Unreachable) => Ok(Err(ConnectError::TimedOut(address))),
-            Ok(Listener::Nginx(_)) => Err(Stop::unsupported(format!("{name}:{port} (nginx)"))),
-            Err(reason) => Err(unknown_server(&reason)),
+            Ok(Listener::Database(place)) => connection(self, place, address, source),
+            Ok(Listener::Refused) => Err(ConnectError::Refused(address).into()),
+            Ok(Listener::Unreachable) => Err(ConnectError::TimedOut(address).into()),
+            Ok(Listener::Nginx(_)) => {
+                Err(Stop::unsupported(format!("{name}:{port} (nginx)")).into())
+            }
+            Err(reason) => Err(unknown_server(&reason).into()),
         }
     }
 
@@ -128,14 +128,14 @@ fn connection(
     place: Place,
     address: String,
     source: String,
-) -> std::result::Result<Connection, ConnectError> {
+) -> std::result::Result<Connection, ConnectFailure> {
     match host.runtime.container(place) {
         Some(container) => Ok(Connection {
             server: container.seed,
             address,
             source,
         }),
-        None => Err(ConnectError::Refused(address)),
+        None => Err(ConnectError::Refused(address).into()),
     }
 }
 
