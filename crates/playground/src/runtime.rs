@@ -39,7 +39,7 @@ pub(crate) use network::{node_address, selected_pods, target_port};
 pub(crate) use processes::{Process, ProcessId};
 pub(crate) use programs::{NODE_PROGRAMS, TERMINAL_PROGRAMS, etcdctl};
 pub(crate) use storage::{FILESTORE_ADDRESS, Source};
-pub(crate) use volumes::{check_nfs, unprocessed};
+pub(crate) use volumes::{NOT_BOUND, check_nfs, claim_error, unprocessed};
 
 use crate::notes::Notes;
 use crate::placement::{Placement, WORKSTATION};

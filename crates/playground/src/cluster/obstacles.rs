@@ -9,7 +9,7 @@ use super::{Cluster, drivers};
 use crate::controllers::foreign_claim;
 use crate::json::JsonExt;
 use crate::objects::ResourceExt;
-use crate::runtime::unprocessed;
+use crate::runtime::{NOT_BOUND, claim_error, unprocessed};
 use crate::store::{Key, Kind, Notice, Object, Store};
 use tsunagu_model::cluster::{Operation, PodId, VolumeId};
 use tsunagu_model::names::NodeId;
@@ -131,11 +131,7 @@ fn report_mount_error(cluster: &mut Cluster, pod: &ScheduledPod<'_>) {
 fn mount_error(cluster: &Cluster, name: &str, claim: &Key, node: NodeId) -> Option<String> {
     let volume = match bound_volume(&cluster.store, claim) {
         Ok(volume) => cluster.model.volume(cluster.model.volume_id(volume)?)?,
-        Err(reason) => {
-            let (namespace, claim) = (&claim.namespace, &claim.name);
-            let error = format!("error processing PVC {namespace}/{claim}: {reason}");
-            return Some(unprocessed(name, &error));
-        }
+        Err(reason) => return Some(unprocessed(name, &claim_error(claim, &reason))),
     };
     if volume
         .spec
@@ -159,6 +155,6 @@ fn bound_volume<'s>(store: &'s Store, key: &Key) -> Result<&'s Object, String> {
     };
     match store.volume_of(claim) {
         Some(volume) if claim.phase() == "Bound" => Ok(volume),
-        _ => Err("PVC is not bound".into()),
+        _ => Err(NOT_BOUND.into()),
     }
 }

@@ -15,14 +15,14 @@ mod persistent;
 mod projected;
 
 pub(super) use container_mounts::{ContainerMountError, MountRequest, MountTable};
-pub(crate) use errors::{check_nfs, unprocessed};
+pub(crate) use errors::{NOT_BOUND, check_nfs, claim_error, unprocessed};
 
 use super::storage::DEVICE_PREFIX;
 use super::{Runtime, node_disk, node_of, to_unix};
 use crate::json::JsonExt;
 use crate::objects::{ContainerExt, PodSpecExt, ResourceExt};
 use crate::store::{Object, Store};
-use errors::{FailedMount, MountStep};
+use errors::{FailedMount, MountError};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -182,17 +182,15 @@ fn tmpfs(device: &str, capacity: u64, now: u64) -> Disk {
     Disk::new(device, "tmpfs", capacity, Inode::directory(0o1777, now))
 }
 
-/// Mounts one volume of a pod. Its methods fail with the bare reason, as the plugins do, and
-/// [`Mounter::mount`] adds how far they had come.
+/// Mounts one volume of a pod.
 struct Mounter<'a> {
     runtime: &'a mut Runtime,
     store: &'a Store,
     world: &'a World,
     pod: &'a Object,
     node: NodeId,
-    /// The name of the volume, and then that of its PV.
+    /// What the kubelet calls the volume: by its name in the pod, until it has found its PV.
     name: String,
-    step: MountStep,
 }
 
 impl<'a> Mounter<'a> {
@@ -211,7 +209,6 @@ impl<'a> Mounter<'a> {
             pod,
             node,
             name: name.into(),
-            step: MountStep::SetUp,
         }
     }
 
@@ -221,10 +218,9 @@ impl<'a> Mounter<'a> {
         volume: &Value,
         old: Option<&MountedVolume>,
     ) -> Result<MountedVolume, FailedMount> {
-        self.run_plugin(volume, old).map_err(|reason| FailedMount {
+        self.run_plugin(volume, old).map_err(|error| FailedMount {
             volume: self.name,
-            step: self.step,
-            reason,
+            error,
         })
     }
 
@@ -232,11 +228,11 @@ impl<'a> Mounter<'a> {
         &mut self,
         volume: &Value,
         old: Option<&MountedVolume>,
-    ) -> Result<MountedVolume, String> {
+    ) -> Result<MountedVolume, MountError> {
         let (kind, source) = volume
             .fields("")
             .find(|(field, _)| *field != "name")
-            .ok_or("no volume plugin matched")?;
+            .ok_or_else(|| MountError::SetUp("no volume plugin matched".into()))?;
         match kind.as_str() {
             "emptyDir" => self.mount_empty_dir(source),
             "hostPath" => self.mount_host_path(volume),
@@ -262,7 +258,7 @@ impl<'a> Mounter<'a> {
         mount: Mount,
         path: String,
         backing: Backing,
-    ) -> Result<MountedVolume, String> {
+    ) -> Result<MountedVolume, MountError> {
         let node_mounts = self.runtime.node_mounts.entry(self.node).or_default();
         let is_published = node_mounts.iter().any(|other| other.target == path);
         if !is_published && mount.disk != node_disk(self.world, self.node) {
@@ -272,7 +268,7 @@ impl<'a> Mounter<'a> {
             };
             on_node
                 .attach(&mut self.runtime.disks, node_mounts)
-                .map_err(|errno| errno.to_string())?;
+                .map_err(|errno| MountError::SetUp(errno.to_string()))?;
             self.runtime.update_devices(self.world, self.node);
         }
         Ok(MountedVolume {

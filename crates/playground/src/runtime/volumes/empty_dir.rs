@@ -2,7 +2,7 @@
 //!
 //! Source: Kubernetes v1.34 `pkg/volume/emptydir`.
 
-use super::{Backing, MEMORY_BYTES, MountedVolume, Mounter, tmpfs};
+use super::{Backing, MEMORY_BYTES, MountError, MountedVolume, Mounter, tmpfs};
 use crate::objects::values::{bytes, quantity};
 use crate::runtime::mounts::template;
 use serde_json::Value;
@@ -11,7 +11,7 @@ use tsunagu_shell::Mount;
 pub(super) const PLUGIN: &str = "empty-dir";
 
 impl Mounter<'_> {
-    pub(super) fn mount_empty_dir(&mut self, source: &Value) -> Result<MountedVolume, String> {
+    pub(super) fn mount_empty_dir(&mut self, source: &Value) -> Result<MountedVolume, MountError> {
         let path = self.directory(PLUGIN);
         let on_disk = self.open_host_path(&path, "DirectoryOrCreate", 0o777)?;
         let size_limit = quantity(&source["sizeLimit"]);

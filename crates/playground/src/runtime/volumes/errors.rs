@@ -4,7 +4,7 @@
 //! `mount.nfs`.
 
 use crate::json::JsonExt;
-use crate::store::{Kind, Store};
+use crate::store::{Key, Kind, Store};
 use crate::typos::real_names;
 use serde_json::Value;
 use std::fmt::{self, Display};
@@ -14,41 +14,48 @@ use std::net::IpAddr;
 pub(in crate::runtime) struct FailedMount {
     /// The name of the volume, or of its PV once that is known.
     pub(super) volume: String,
-    pub(super) step: MountStep,
-    pub(super) reason: String,
+    pub(super) error: MountError,
 }
 
-/// What the kubelet is doing with a volume.
-#[derive(Clone, Copy)]
-pub(super) enum MountStep {
+/// The step at which a mount has failed, with the reason in the words of the plugin.
+pub(super) enum MountError {
     /// Finding the PV of its PVC.
-    ProcessClaim,
+    ProcessClaim(String),
     /// Preparing the plugin, which for a `local` PV looks at the path.
-    NewMounter,
+    NewMounter(String),
     /// Calling `NodeStageVolume`.
-    CsiStage,
+    CsiStage(String),
     /// Calling `NodePublishVolume`.
-    CsiPublish,
-    /// Mounting it with an in-tree plugin.
-    SetUp,
+    CsiPublish(String),
+    /// Putting its files into the directory of the pod.
+    SetUp(String),
 }
 
 impl Display for FailedMount {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         const RPC: &str = "rpc error: code = Internal desc = ";
-        let FailedMount { volume, reason, .. } = self;
-        let (operation, prefix) = match self.step {
-            MountStep::ProcessClaim => return f.write_str(&unprocessed(volume, reason)),
-            MountStep::NewMounter => ("NewMounter initialization", ""),
-            MountStep::CsiStage => ("MountDevice", RPC),
-            MountStep::CsiPublish => ("SetUp", RPC),
-            MountStep::SetUp => ("SetUp", ""),
+        let volume = &self.volume;
+        let (operation, prefix, reason) = match &self.error {
+            MountError::ProcessClaim(reason) => return f.write_str(&unprocessed(volume, reason)),
+            MountError::NewMounter(reason) => ("NewMounter initialization", "", reason),
+            MountError::CsiStage(reason) => ("MountDevice", RPC, reason),
+            MountError::CsiPublish(reason) => ("SetUp", RPC, reason),
+            MountError::SetUp(reason) => ("SetUp", "", reason),
         };
         write!(
             f,
             "MountVolume.{operation} failed for volume \"{volume}\" : {prefix}{reason}"
         )
     }
+}
+
+/// Why the kubelet cannot use a PVC that exists.
+pub(crate) const NOT_BOUND: &str = "PVC is not bound";
+
+/// Returns the kubelet's error about a PVC for which it finds no PV.
+pub(crate) fn claim_error(claim: &Key, reason: &str) -> String {
+    let (namespace, name) = (&claim.namespace, &claim.name);
+    format!("error processing PVC {namespace}/{name}: {reason}")
 }
 
 /// Returns the kubelet's event about a volume whose PVC it cannot use.

@@ -2,14 +2,13 @@
 //!
 //! Source: Kubernetes v1.34 `pkg/volume/hostpath`.
 
-use super::{Backing, MountedVolume, Mounter};
+use super::{Backing, MountError, MountedVolume, Mounter};
 use crate::runtime::Place;
 use serde_json::Value;
 use tsunagu_shell::{Content, Environment, Files, Inode, Mount, normalize};
 
 /// The mode of a directory that the kubelet creates for a host path.
 pub(super) const DIRECTORY_MODE: u32 = 0o755;
-const NO_DISK: &str = "the node has no disk";
 
 /// What a path can be, with the words of the kubelet's error.
 #[derive(Clone, Copy, PartialEq, strum::Display)]
@@ -49,7 +48,7 @@ impl FileType {
 }
 
 impl Mounter<'_> {
-    pub(super) fn mount_host_path(&mut self, volume: &Value) -> Result<MountedVolume, String> {
+    pub(super) fn mount_host_path(&mut self, volume: &Value) -> Result<MountedVolume, MountError> {
         let mount = self.open_source(volume, DIRECTORY_MODE)?;
         // A container binds the path itself, and so can see what is mounted below it.
         let path = mount.target.clone();
@@ -64,14 +63,19 @@ impl Mounter<'_> {
         path: &str,
         path_type: &str,
         mode: u32,
-    ) -> Result<Mount, String> {
+    ) -> Result<Mount, MountError> {
+        let no_disk = || MountError::SetUp("the node has no disk".into());
         let (node, as_root) = (Place::Node(self.node), Environment::default());
         let mount = self
             .runtime
             .with_files(self.world, node, &as_root, |files| locate(files, path))
-            .ok_or(NO_DISK)?;
+            .ok_or_else(no_disk)?;
         let now = self.now();
-        let disk = self.runtime.disks.get_mut(&mount.disk).ok_or(NO_DISK)?;
+        let disk = self
+            .runtime
+            .disks
+            .get_mut(&mount.disk)
+            .ok_or_else(no_disk)?;
 
         let (path, on_disk) = (&mount.target, &mount.source);
         let (parent, _) = on_disk.rsplit_once('/').unwrap_or_default();
@@ -79,7 +83,8 @@ impl Mounter<'_> {
         match disk.get(on_disk).map(FileType::of) {
             Some(found) if path_type.is_empty() || found == required => {}
             None if path_type == "FileOrCreate" && disk.get(parent).is_none() => {
-                return Err(format!("open {path}: no such file or directory"));
+                let reason = format!("open {path}: no such file or directory");
+                return Err(MountError::SetUp(reason));
             }
             None if path_type.is_empty() || path_type.ends_with("OrCreate") => {
                 let inode = match required {
@@ -87,12 +92,11 @@ impl Mounter<'_> {
                     _ => Inode::file("", 0o644, now),
                 };
                 disk.install(on_disk, inode)
-                    .map_err(|errno| format!("mkdir {path}: {errno}"))?;
+                    .map_err(|errno| MountError::SetUp(format!("mkdir {path}: {errno}")))?;
             }
             _ => {
-                return Err(format!(
-                    "hostPath type check failed: {path} is not a {required}"
-                ));
+                let reason = format!("hostPath type check failed: {path} is not a {required}");
+                return Err(MountError::SetUp(reason));
             }
         }
         Ok(mount)

@@ -3,7 +3,9 @@
 //! Source: Kubernetes v1.34 `pkg/kubelet/volumemanager/populator`, and `csi`, `local` and `nfs` in
 //! `pkg/volume`.
 
-use super::errors::{MountStep, check_disk, check_nfs, mount_failed, mount_options};
+use super::errors::{
+    MountError, NOT_BOUND, check_disk, check_nfs, claim_error, mount_failed, mount_options,
+};
 use super::host_path::DIRECTORY_MODE;
 use super::{Backing, MountedVolume, Mounter};
 use crate::json::JsonExt;
@@ -11,13 +13,13 @@ use crate::objects::volume::csi_source;
 use crate::objects::{ContainerExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt};
 use crate::runtime::Source;
 use crate::runtime::storage::{BLOCK_DEVICE, NFS};
-use crate::store::{Kind, Object};
+use crate::store::{Key, Kind, Object};
 use serde_json::Value;
 use tsunagu_model::names::Name;
 use tsunagu_shell::{Disk, Mount};
 
 impl<'a> Mounter<'a> {
-    pub(super) fn mount_nfs(&mut self, volume: &Value) -> Result<MountedVolume, String> {
+    pub(super) fn mount_nfs(&mut self, volume: &Value) -> Result<MountedVolume, MountError> {
         let mount = self.open_source(volume, DIRECTORY_MODE)?;
         self.publish(mount, self.directory("nfs"), Backing::Other)
     }
@@ -28,11 +30,9 @@ impl<'a> Mounter<'a> {
         &mut self,
         volume: &Value,
         source: &Value,
-    ) -> Result<MountedVolume, String> {
-        self.step = MountStep::ProcessClaim;
+    ) -> Result<MountedVolume, MountError> {
         let persistent = self.bound_volume(volume)?;
         self.name = persistent.key.name.to_string();
-        self.step = MountStep::SetUp;
 
         // The provisioners of host paths let everybody write.
         let mode = match persistent.provisioned_by() {
@@ -54,13 +54,14 @@ impl<'a> Mounter<'a> {
 
     /// Returns the PV of a volume. Fails if there is none, or if the pod uses a file system as a
     /// device or the other way round.
-    fn bound_volume(&self, volume: &Value) -> Result<&'a Object, String> {
+    fn bound_volume(&self, volume: &Value) -> Result<&'a Object, MountError> {
         let mut claims = self.pod.claims();
-        let (_, claim) = claims.find(|(own, _)| *own == volume).ok_or("no PVC")?;
-        let (namespace, name) = (&claim.namespace, &claim.name);
+        let (_, claim) = claims
+            .find(|(own, _)| *own == volume)
+            .ok_or_else(|| MountError::ProcessClaim("no PVC".into()))?;
         let persistent = self
-            .volume_bound_to(namespace, name)
-            .ok_or_else(|| format!("error processing PVC {namespace}/{name}: PVC is not bound"))?;
+            .volume_bound_to(&claim)
+            .ok_or_else(|| MountError::ProcessClaim(claim_error(&claim, NOT_BOUND)))?;
 
         let name = &self.name;
         let containers = self.pod.spec().all_containers();
@@ -71,24 +72,24 @@ impl<'a> Mounter<'a> {
             (true, false) => ("Block", "volumeMounts"),
             _ => return Ok(persistent),
         };
-        Err(format!(
+        Err(MountError::ProcessClaim(format!(
             "volume {name} has volumeMode {mode}, but is specified in {list}"
-        ))
+        )))
     }
 
     /// Asks the model, since a PVC in the store may name a PV that it is not bound to.
-    fn volume_bound_to(&self, namespace: &str, claim: &str) -> Option<&'a Object> {
-        let [namespace, claim] = [namespace, claim].map(Name::new_unchecked);
+    fn volume_bound_to(&self, claim: &Key) -> Option<&'a Object> {
+        let [namespace, name] = [&*claim.namespace, &*claim.name].map(Name::new_unchecked);
         let claim = self
             .world
-            .claim(self.world.claim_named(&namespace, &claim)?)?;
+            .claim(self.world.claim_named(&namespace, &name)?)?;
         let name = self.world.volume(claim.volume?)?.spec.name.as_str();
         self.store.get(&Kind::VOLUME.key("", name))
     }
 
     /// Does what `NodeStageVolume` does for a CSI volume: it finds the device of a block volume, and
     /// checks that a file system can be made and mounted.
-    fn stage(&mut self, persistent: &Object, mount: &mut Mount) -> Result<(), String> {
+    fn stage(&mut self, persistent: &Object, mount: &mut Mount) -> Result<(), MountError> {
         let Some(csi) = csi_source(persistent.spec()) else {
             return Ok(());
         };
@@ -102,12 +103,12 @@ impl<'a> Mounter<'a> {
             return Ok(());
         };
         let device = disk.device.clone();
-        self.step = MountStep::CsiStage;
         let target = format!(
             "/var/lib/kubelet/plugins/kubernetes.io/csi/pv/{}/globalmount",
             self.name
         );
         check_disk(persistent.spec(), csi.text("/fsType"), &device, &target)
+            .map_err(MountError::CsiStage)
     }
 
     /// Returns the disk that a mount leads to, if a CSI driver provides it as a device.
@@ -123,15 +124,13 @@ impl<'a> Mounter<'a> {
     }
 
     /// Opens the source in the spec of a PV or in a volume. A new host path gets `mode`.
-    pub(super) fn open_source(&mut self, spec: &Value, mode: u32) -> Result<Mount, String> {
+    pub(super) fn open_source(&mut self, spec: &Value, mode: u32) -> Result<Mount, MountError> {
         let mut mount = match Source::of(spec) {
             Source::Disk(name) => Mount::root(name),
             Source::Export(server, path) => self.open_export(spec, &server, &path)?,
-            Source::Host(path) if spec["local"].is_object() => {
-                self.step = MountStep::NewMounter;
-                self.open_host_path(&path, "Directory", mode)
-                    .map_err(|_| format!("path \"{path}\" does not exist"))?
-            }
+            Source::Host(path) if spec["local"].is_object() => self
+                .open_host_path(&path, "Directory", mode)
+                .map_err(|_| MountError::NewMounter(format!("path \"{path}\" does not exist")))?,
             Source::Host(path) => self.open_host_path(&path, spec.text("/hostPath/type"), mode)?,
         };
 
@@ -147,18 +146,19 @@ impl<'a> Mounter<'a> {
     }
 
     /// `server` ends with a colon.
-    fn open_export(&mut self, spec: &Value, server: &str, path: &str) -> Result<Mount, String> {
-        let target = if spec["csi"].is_object() {
-            self.step = MountStep::CsiPublish;
-            self.csi_target()
-        } else {
-            self.directory("nfs")
-        };
+    fn open_export(&mut self, spec: &Value, server: &str, path: &str) -> Result<Mount, MountError> {
         check_nfs(self.store, spec, server.trim_end_matches(':'))
             .and_then(|()| self.runtime.export(server, path, self.world.now()))
             .map_err(|reason| {
-                let operands = format!("{server}{path} {target}");
-                mount_failed(spec, "nfs", &operands, &format!("mount.nfs: {reason}"))
+                let output = format!("mount.nfs: {reason}");
+                let message = |target: String| {
+                    mount_failed(spec, "nfs", &format!("{server}{path} {target}"), &output)
+                };
+                if spec["csi"].is_object() {
+                    MountError::CsiPublish(message(self.csi_target()))
+                } else {
+                    MountError::SetUp(message(self.directory("nfs")))
+                }
             })
     }
 }

@@ -4,7 +4,7 @@
 //!
 //! Not modeled: the delay of an update, about which the reader is told.
 
-use super::{Backing, MEMORY_BYTES, MountedVolume, Mounter, tmpfs};
+use super::{Backing, MEMORY_BYTES, MountError, MountedVolume, Mounter, tmpfs};
 use crate::json::JsonExt;
 use crate::runtime::container::file_system::TOKEN;
 use crate::runtime::container::references::{container_resource, entries, pod_field};
@@ -54,7 +54,7 @@ impl Mounter<'_> {
         kind: &str,
         source: &Value,
         old: Option<&MountedVolume>,
-    ) -> Result<MountedVolume, String> {
+    ) -> Result<MountedVolume, MountError> {
         let mut payload = Payload {
             files: BTreeMap::new(),
             default_mode: source.count("/defaultMode"),
@@ -91,7 +91,7 @@ impl Mounter<'_> {
         kind: &str,
         source: &Value,
         payload: &mut Payload,
-    ) -> Result<(), String> {
+    ) -> Result<(), MountError> {
         match kind {
             "projected" => {
                 let sources = source.items("/sources").iter();
@@ -122,9 +122,9 @@ impl Mounter<'_> {
         kind: Kind,
         source: &Value,
         payload: &mut Payload,
-    ) -> Result<(), String> {
-        let entries =
-            entries(self.store, self.pod, kind, source).map_err(|missing| missing.to_string())?;
+    ) -> Result<(), MountError> {
+        let entries = entries(self.store, self.pod, kind, source)
+            .map_err(|missing| MountError::SetUp(missing.to_string()))?;
         let items = source.items("/items");
         if items.is_empty() {
             for (key, bytes) in entries {
@@ -138,12 +138,12 @@ impl Mounter<'_> {
                 Some(bytes) => payload.add_item(item, bytes.clone()),
                 None if source["optional"] == true => {}
                 None if kind == Kind::SECRET => {
-                    return Err(format!("references non-existent secret key: {key}"));
+                    let reason = format!("references non-existent secret key: {key}");
+                    return Err(MountError::SetUp(reason));
                 }
                 None => {
-                    return Err(format!(
-                        "configmap references non-existent config key: {key}"
-                    ));
+                    let reason = format!("configmap references non-existent config key: {key}");
+                    return Err(MountError::SetUp(reason));
                 }
             }
         }
@@ -153,12 +153,12 @@ impl Mounter<'_> {
 
 /// Returns a tmpfs with the files in a directory that is named after the time. [`DATA_LINK`] leads
 /// to that, and each top-level name leads into [`DATA_LINK`].
-fn write_files(payload: Payload, time: Millis) -> Result<Disk, String> {
+fn write_files(payload: Payload, time: Millis) -> Result<Disk, MountError> {
     let now = to_unix(time);
     let mut disk = tmpfs("tmpfs", MEMORY_BYTES, now);
     let mut install = |path: String, inode: Inode| {
         let result = disk.install(&path, inode);
-        result.map_err(|errno| format!("{path}: {errno}"))
+        result.map_err(|errno| MountError::SetUp(format!("{path}: {errno}")))
     };
     let link = |target: &str| Inode::new(Content::Symlink(target.into()), 0o777, now);
 
