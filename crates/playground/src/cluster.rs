@@ -197,7 +197,7 @@ impl Cluster {
     }
 
     /// Returns the object of a pod in the model, unless that has been removed from the API.
-    pub(crate) fn pod_object(&self, id: PodId) -> Option<Object> {
+    fn pod_object(&self, id: PodId) -> Option<Object> {
         self.model.pod_object(&self.store, id)
     }
 

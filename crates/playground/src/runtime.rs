@@ -246,7 +246,7 @@ impl Runtime {
         self.sandboxes.get(&pod)?.containers.get(index)
     }
 
-    pub(crate) fn container_mut(&mut self, place: Place) -> Option<&mut Container> {
+    fn container_mut(&mut self, place: Place) -> Option<&mut Container> {
         let Place::Container(pod, index) = place else {
             return None;
         };

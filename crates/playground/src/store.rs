@@ -333,7 +333,8 @@ impl Store {
         }
     }
 
-    /// Stores a new version, or removes the object if nothing keeps it. Every write ends here.
+    /// Stores a new version, or removes the object if nothing keeps it. Every write that a watch
+    /// sees ends here.
     fn commit(&mut self, key: &Key, mut manifest: Value) -> Object {
         self.version += 1;
         manifest.set(meta::RESOURCE_VERSION, self.version.to_string());

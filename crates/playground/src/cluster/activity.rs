@@ -44,7 +44,7 @@ impl Activity {
         self.is_new_line
     }
 
-    /// Must precede every request by a user, after which all controllers look at everything again.
+    /// Must precede every request by a user, so that the controllers run after it.
     pub(crate) fn begin_request(&mut self) {
         if std::mem::take(&mut self.is_new_line) {
             self.recent_writes.clear();

@@ -6,22 +6,22 @@
 //!   may reject it: a new PV or StorageClass, an update of a PVC, PV, StorageClass or node, and the
 //!   deletion of a VolumeAttachment. Evictions and taints go to the model alone.
 //! - [`forward`](super::forward) tells it *after* any other write, whoever has made it: a new pod or
-//!   PVC, and any other deletion. That happens with each creation by a user, and in each round of the
+//!   PVC, and any other deletion. That happens with each write by a user, and in each round of the
 //!   controllers.
 //! - [`mirror`](super::mirror) writes back after each step of the model, for the objects that differ
 //!   from the step before. It then has the kubelets sync the pods that have changed.
 //!
 //! # Who owns a field
 //!
-//! Whatever is not listed belongs to the store. [`convert`](super::convert) has the exact fields that
-//! the model gets.
+//! Whatever is not listed belongs to the store. [`convert`](super::convert) has the fields from which
+//! the model's specs are made.
 //!
 //! | Pod | Owner | Copied |
 //! |---|---|---|
 //! | The PVCs, and what the scheduler reads | Store | Once, at creation |
 //! | Labels, controller | Store | At each change |
 //! | `spec.nodeName` | Model, unless the author sets it | When it is scheduled |
-//! | Deletion | Either can start it | At once. The kubelet's end of it comes from the model |
+//! | Deletion | Either can start it | At once. The mirror ends it when the model does, or the kubelet if a user's mount has held it up |
 //! | `status` | The runtime's kubelet | The model gets only whether it is ready or finished |
 //!
 //! | PVC | Owner | Copied |

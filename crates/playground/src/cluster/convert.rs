@@ -1,7 +1,7 @@
 //! Converts valid objects, with their defaults, to the specs of the model.
 //!
-//! The model never hears of a field that is not read here. [`mirror`](super::mirror) is the way
-//! back.
+//! [`requests`](super::requests) reads the few other fields that become commands, such as a node's
+//! `unschedulable`. [`mirror`](super::mirror) is the way back.
 
 use super::platforms::standard_label;
 use crate::json::JsonExt;

@@ -1,7 +1,10 @@
 //! The API server's handlers for a user's create, update and delete.
 //!
 //! A request is validated by the store, checked by [`admission`], and offered to the model if that
-//! may reject it. Only then is it stored. A rejected request stores nothing.
+//! may reject it. Only then is it stored.
+//!
+//! A request that is refused as not simulated may have changed the cluster already. The terminal
+//! undoes that, with the rest of its command.
 //!
 //! Source: Kubernetes v1.34 `apiserver/pkg/endpoints/handlers`.
 

@@ -63,7 +63,7 @@ fn api_servers(service: &Object, domains: &FailureDomains) -> Backends {
     let serving = domains
         .members()
         .filter(|(member, ..)| domains.is_serving(*member))
-        .map(|(_, node, _)| node_address(node.index()));
+        .map(|(_, node, _)| node_address(node));
     let managed = domains.etcd().is_none().then(|| API_ADDRESS.into());
     Backends {
         slice_name: service.key.name.to_string(),

@@ -125,7 +125,7 @@ impl Kubectl<'_, '_> {
 
         let node = world.node(node_id);
         if !node.is_some_and(|node| node.is_reachable() && node.removed_at.is_none()) {
-            let address = node_address(node_id.index());
+            let address = node_address(node_id);
             return Err(Error::Failed(format!(
                 "Error from server: error dialing backend: dial tcp {address}:10250: i/o timeout"
             )));

@@ -38,7 +38,7 @@ impl Host<'_> {
         }
         for (id, node) in self.world.nodes() {
             if node.spec.name.as_str() == name {
-                return Ok(Some(node_address(id.index())));
+                return Ok(Some(node_address(id)));
             }
         }
         Ok(self.query_dns(name)?.pop().map(|record| record.address))

@@ -256,7 +256,7 @@ impl FailureDomains {
     }
 
     /// Returns whether nothing around a machine is disconnected.
-    pub(crate) fn is_online(&self, node: Option<NodeId>) -> bool {
+    fn is_online(&self, node: Option<NodeId>) -> bool {
         self.has_route(node, &[])
     }
 

@@ -36,7 +36,7 @@ impl Host<'_> {
             Listener::Database(_) => {
                 return Err(Abort::Unsupported(format!("http://{address}:{port}")));
             }
-            Listener::Refused | Listener::Unreachable => return Ok(None),
+            Listener::None(_) => return Ok(None),
         };
 
         let worker = worker_environment(self.runtime.environment(server));

@@ -26,28 +26,27 @@ pub(super) const LOOPBACK: &str = "127.0.0.1";
 pub(super) enum Listener {
     Nginx(Place),
     Database(Place),
+    None(RouteError),
+}
+
+/// Why a connection reaches no server.
+#[derive(Clone, Copy)]
+pub(super) enum RouteError {
     /// Something has the address, but nothing listens at the port.
     Refused,
     /// Nothing has the address, or the way there is cut.
     Unreachable,
 }
 
-/// Why a connection reaches no pod.
-#[derive(Clone, Copy)]
-enum RouteError {
-    Refused,
-    Unreachable,
-}
-
-/// Returns the address of the node with this index, in a range that is reserved for documentation.
-pub(crate) fn node_address(index: usize) -> String {
-    format!("192.0.2.{}", index + 11)
+/// Returns the address of a node, in a range that is reserved for documentation.
+pub(crate) fn node_address(node: NodeId) -> String {
+    format!("192.0.2.{}", node.index() + 11)
 }
 
 /// Returns the address of a pod, which with `hostNetwork` is that of its node.
 pub(super) fn pod_address(world: &World, id: PodId, sandbox: &PodSandbox) -> String {
     match node_of(world, id) {
-        Some(node) if sandbox.pod.spec().uses_host_network() => node_address(node.index()),
+        Some(node) if sandbox.pod.spec().uses_host_network() => node_address(node),
         _ => sandbox.address.clone(),
     }
 }
@@ -91,7 +90,7 @@ impl<'a> Host<'a> {
         }
         // Those of the workstation arrive through the first node.
         let node = self.place.node(self.world);
-        node_address(node.map_or(0, NodeId::index))
+        node_address(node.unwrap_or(NodeId::from_index(0)))
     }
 
     /// Returns whether a node is on, and the network between here and there is intact.
@@ -104,8 +103,7 @@ impl<'a> Host<'a> {
     pub(super) fn listener(&mut self, address: &str, port: u64) -> Result<Listener, Abort> {
         match self.route(address, port) {
             Ok((pod, port)) => self.pod_listener(pod, port),
-            Err(RouteError::Refused) => Ok(Listener::Refused),
-            Err(RouteError::Unreachable) => Ok(Listener::Unreachable),
+            Err(error) => Ok(Listener::None(error)),
         }
     }
 
@@ -113,7 +111,7 @@ impl<'a> Host<'a> {
     fn route(&mut self, address: &str, port: u64) -> Result<(PodId, u64), RouteError> {
         let is_loopback = address == LOOPBACK;
         let mut nodes = self.world.nodes();
-        let is_node = is_loopback || nodes.any(|(id, _)| node_address(id.index()) == address);
+        let is_node = is_loopback || nodes.any(|(id, _)| node_address(id) == address);
 
         match self.place {
             // A pod with `hostNetwork` has the address of its node, where a NodePort comes first.
@@ -206,7 +204,7 @@ impl<'a> Host<'a> {
     /// one of them might, because what it runs is not simulated.
     fn pod_listener(&mut self, pod: PodId, port: u64) -> Result<Listener, Abort> {
         let Some(sandbox) = self.runtime.sandboxes.get(&pod).cloned() else {
-            return Ok(Listener::Refused);
+            return Ok(Listener::None(RouteError::Refused));
         };
 
         let mut doubt = None;
@@ -225,7 +223,7 @@ impl<'a> Host<'a> {
 
         // Another container may start to listen later.
         self.is_volatile |= sandbox.containers.len() > 1;
-        doubt.map_or(Ok(Listener::Refused), Err)
+        doubt.map_or(Ok(Listener::None(RouteError::Refused)), Err)
     }
 
     /// Returns the server of a container if it listens at a port. Aborts for an nginx whose

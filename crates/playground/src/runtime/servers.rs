@@ -36,7 +36,8 @@ impl Runtime {
         Some(result)
     }
 
-    /// Sends a container its stop signal. A server exits, and a shell only if it has a `trap`.
+    /// Signals a container whose pod stays, as a failed probe or `kill 1` does. A server exits, and a
+    /// shell only if it has a `trap`.
     pub(super) fn terminate(&mut self, world: &World, place: Place) {
         self.with_server(world, place, Server::terminate);
 

@@ -44,7 +44,7 @@ fn reach(cluster: &Cluster, host: &str) -> Result<NodeId> {
     let machines = &cluster.domains().placement().nodes;
     let candidates = cluster.world().nodes().filter(|(id, _)| {
         let machine = &machines[id.index()];
-        machine.name == host || machine.zone == host || node_address(id.index()) == host
+        machine.name == host || machine.zone == host || node_address(*id) == host
     });
     match candidates.min_by_key(|(_, node)| !node.powered) {
         Some((id, node)) if node.powered => Ok(id),

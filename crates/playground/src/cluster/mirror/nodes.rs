@@ -33,7 +33,7 @@ pub(super) fn mirror(cluster: &mut Cluster, step: &ModelStep<'_>) {
 }
 
 fn describe_machine(node: &mut Value, id: NodeId) {
-    let addresses = json!([{"type": "InternalIP", "address": node_address(id.index())}]);
+    let addresses = json!([{"type": "InternalIP", "address": node_address(id)}]);
     let capacity: Value = NODE_RESOURCES
         .into_iter()
         .map(|(name, amount)| (name, format_resource(amount * 1000)))

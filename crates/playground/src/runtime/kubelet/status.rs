@@ -185,7 +185,7 @@ impl PodSync<'_> {
     /// Returns the fields of the status that have the addresses of the pod and of its node.
     pub(super) fn addresses(&self) -> Value {
         json!({
-            "hostIP": self.pod.node_id().map(|node| node_address(node.index())),
+            "hostIP": self.pod.node_id().map(node_address),
             "podIP": pod_address(self.world, self.id, self.sandbox()),
         })
     }

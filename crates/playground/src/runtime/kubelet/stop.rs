@@ -32,13 +32,13 @@ impl PodSync<'_> {
         self.sandbox_mut().is_stopping = true;
         let object = self.object.clone();
         for (index, spec) in object.spec().all_containers().enumerate() {
-            self.signal(index, spec);
+            self.begin_stop(index, spec);
         }
     }
 
-    /// Sends a container its stop signal. nginx, and a database whose hook has not finished, go on
-    /// until the model stops the pod.
-    fn signal(&mut self, index: usize, spec: &Value) {
+    /// Runs the hook of a container of a deleted pod, and signals it. nginx, and a database whose
+    /// hook has not finished, go on until the model stops the pod.
+    fn begin_stop(&mut self, index: usize, spec: &Value) {
         let Some(id) = self.container(index).process() else {
             return;
         };

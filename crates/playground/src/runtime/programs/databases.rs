@@ -8,7 +8,7 @@
 //! - A Unix socket that containers share through a volume.
 
 use crate::error::describe_abort;
-use crate::runtime::network::{LOOPBACK, Listener};
+use crate::runtime::network::{LOOPBACK, Listener, RouteError};
 use crate::runtime::{Container, Host, Place};
 use std::rc::Rc;
 use tsunagu_databases::{
@@ -96,8 +96,10 @@ impl tsunagu_databases::Host for Host<'_> {
         };
         match self.listener(&address, port.into()) {
             Ok(Listener::Database(place)) => connection(self, place, address, source),
-            Ok(Listener::Refused) => Err(ConnectError::Refused(address).into()),
-            Ok(Listener::Unreachable) => Err(ConnectError::TimedOut(address).into()),
+            Ok(Listener::None(RouteError::Refused)) => Err(ConnectError::Refused(address).into()),
+            Ok(Listener::None(RouteError::Unreachable)) => {
+                Err(ConnectError::TimedOut(address).into())
+            }
             Ok(Listener::Nginx(_)) => {
                 Err(Stop::unsupported(format!("{name}:{port} (nginx)")).into())
             }

@@ -150,7 +150,7 @@ fn http_failure(host: &mut Host<'_>, port: u64, path: &str) -> Result<Option<Str
 fn tcp_failure(host: &mut Host<'_>, port: u64) -> Result<Option<String>, Abort> {
     let address = host.address();
     Ok(match host.listener(&address, port)? {
-        Listener::Refused | Listener::Unreachable => Some(connection_refused(&address, port)),
+        Listener::None(_) => Some(connection_refused(&address, port)),
         Listener::Nginx(_) | Listener::Database(_) => None,
     })
 }

@@ -42,11 +42,11 @@ pub(super) struct MemberStatus {
 }
 
 pub(super) fn client_url(node: NodeId) -> String {
-    format!("https://{}:{CLIENT_PORT}", node_address(node.index()))
+    format!("https://{}:{CLIENT_PORT}", node_address(node))
 }
 
 pub(super) fn peer_url(node: NodeId) -> String {
-    format!("https://{}:{PEER_PORT}", node_address(node.index()))
+    format!("https://{}:{PEER_PORT}", node_address(node))
 }
 
 impl<'a> EtcdClient<'a> {
@@ -129,7 +129,7 @@ impl<'a> EtcdClient<'a> {
             .members()
             .find(|(_, node, machine)| match name {
                 LOOPBACK | "localhost" => local_node == Some(*node),
-                _ => name == node_address(node.index()) || name == machine.name,
+                _ => name == node_address(*node) || name == machine.name,
             })?;
         (port == CLIENT_PORT && self.host.reaches(node)).then_some(member)
     }
