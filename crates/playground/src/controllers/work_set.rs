@@ -51,22 +51,35 @@ impl WorkSet {
         if UNREAD_KINDS.contains(&object.key.kind) {
             return;
         }
-        if !stays_with_its_controller(change) {
-            return self.add_all();
-        }
-
-        let settled = Rc::make_mut(&mut self.settled);
-        settled.remove(object.uid());
-        // A Deployment that recreates its pods also looks at those of its ReplicaSets.
-        let above = [store.controller_of(object), store.workload_of(object)];
-        for controller in above.into_iter().flatten() {
-            settled.remove(controller.uid());
+        match with_controllers(store, object) {
+            Some(affected) if stays_with_its_controller(change) => {
+                let settled = Rc::make_mut(&mut self.settled);
+                for object in affected {
+                    settled.remove(object.uid());
+                }
+            }
+            _ => self.add_all(),
         }
     }
 
     pub(crate) fn add_all(&mut self) {
         self.settled = Rc::default();
     }
+}
+
+/// Returns an object and the controllers above it, or `None` if a reference leads nowhere. Such a
+/// reference may still have the UID of a controller, which is all that the controller looks at.
+fn with_controllers<'s>(store: &'s Store, object: &'s Object) -> Option<Vec<&'s Object>> {
+    /// A Deployment that recreates its pods also looks at those of its ReplicaSets.
+    const LEVELS: usize = 2;
+
+    let mut chain = vec![object];
+    let mut top = object;
+    while chain.len() <= LEVELS && top.controller().is_some() {
+        top = store.controller_of(top)?;
+        chain.push(top);
+    }
+    Some(chain)
 }
 
 /// Returns whether a write is to one of the [`OWNED_KINDS`], and concerns no other controller.

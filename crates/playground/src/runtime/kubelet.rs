@@ -114,7 +114,8 @@ impl Runtime {
         self.dirty.insert(pod);
     }
 
-    /// Does that after a change in the model, which the status of the pod may have to show.
+    /// Does that after a change in the model, which the status of the pod may have to show. Each
+    /// attempt to schedule a pod changes it there, so its `Unschedulable` message stays current.
     pub(crate) fn mark_changed(&mut self, pod: PodId) {
         self.reported.remove(&pod);
         self.mark_dirty(pod);

@@ -141,6 +141,7 @@ solution:
   - kubectl scale statefulset db --replicas=1
   - kubectl rollout restart daemonset agent
   # Owners
+  - kubectl patch pod db-0 --type=json -p '[{"op":"replace","path":"/metadata/ownerReferences/0/name","value":"typo"}]'; sleep 1m
   - kubectl run stray --image=nginx --labels=app=agent
   - kubectl label pod scratch app=agent
   - kubectl label pod db-0 app=other --overwrite
