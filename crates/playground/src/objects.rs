@@ -1,7 +1,7 @@
 //! Named accessors for the manifests of API objects, which stay JSON.
 //!
 //! Each module stands for one kind. Its extension trait reads the fields, as `ResourceExt` does in
-//! kube-rs, and its constants are the JSON pointers with which they are written:
+//! kube-rs, and its constants are the JSON pointers with which they are written or passed around:
 //!
 //! ```text
 //! let node = pod.node_name();

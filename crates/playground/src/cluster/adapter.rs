@@ -6,7 +6,7 @@
 //!   may reject it: a new PV or StorageClass, an update of a PVC, PV, StorageClass or node, and the
 //!   deletion of a VolumeAttachment. Evictions and taints go to the model alone.
 //! - [`forward`](super::forward) tells it *after* any other write, whoever has made it: a new pod or
-//!   PVC, and any other deletion. That happens with each write by a user, and in each round of the
+//!   PVC, and any other deletion. That happens with each creation by a user, and in each round of the
 //!   controllers.
 //! - [`mirror`](super::mirror) writes back after each step of the model, for the objects that differ
 //!   from the step before. It then has the kubelets sync the pods that have changed.
@@ -19,6 +19,7 @@
 //! | Pod | Owner | Copied |
 //! |---|---|---|
 //! | The PVCs, and what the scheduler reads | Store | Once, at creation |
+//! | `readOnly` | Store | Never. Only the runtime honors it, so the model counts every pod as a writer |
 //! | Labels, controller | Store | At each change |
 //! | `spec.nodeName` | Model, unless the author sets it | When it is scheduled |
 //! | Deletion | Either can start it | At once. The mirror ends it when the model does, or the kubelet if a user's mount has held it up |
@@ -35,7 +36,7 @@
 //!
 //! | PV | Owner | Copied |
 //! |---|---|---|
-//! | `spec` and labels | Store. The model prints a provisioned one once | At creation. Of an update, all but the source. A new `nodeAffinity` is refused |
+//! | `spec` and labels | Store. The model prints a provisioned one once | At creation. Of an update, the size, modes, class, labels and reclaim policy. A new `nodeAffinity` is refused |
 //! | Its source, such as `spec.csi` | Store | Once, to the runtime. The model gets driver and handle |
 //! | `spec.claimRef`, `spec.capacity` | Model. A user's change is a command | At each change, but only a user or the recycler clears `claimRef` |
 //! | Deletion | Either can start it | At once. The model's removal takes off `pv-protection` |

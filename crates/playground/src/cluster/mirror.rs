@@ -133,7 +133,7 @@ fn mirror_pod(cluster: &mut Cluster, id: PodId, pod: &Pod) {
     if pod.deletion_requested_at.is_some() || pod.removed {
         // The model does not know that the kubelet cannot remove the pod's directory yet.
         let is_stuck = node.is_some_and(|node| node.is_reachable())
-            && !cluster.runtime.host_mounts(&cluster.model, id).is_empty();
+            && !cluster.runtime.user_mounts(&cluster.model, id).is_empty();
         let options = if pod.removed && !is_stuck {
             DeleteOptions::IMMEDIATE
         } else {

@@ -51,14 +51,15 @@ impl WorkSet {
         if UNREAD_KINDS.contains(&object.key.kind) {
             return;
         }
-        match with_controllers(store, object) {
-            Some(affected) if stays_with_its_controller(change) => {
-                let settled = Rc::make_mut(&mut self.settled);
-                for object in affected {
-                    settled.remove(object.uid());
-                }
+        if stays_with_its_controller(change)
+            && let Some(affected) = with_controllers(store, object)
+        {
+            let settled = Rc::make_mut(&mut self.settled);
+            for object in affected {
+                settled.remove(object.uid());
             }
-            _ => self.add_all(),
+        } else {
+            self.add_all();
         }
     }
 

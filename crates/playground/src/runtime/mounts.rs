@@ -122,7 +122,7 @@ impl Runtime {
 /// Late binding, in which a user mounts a volume in the directory of a running pod.
 impl Runtime {
     /// Returns what a user has mounted in the directory of a pod on its node.
-    pub(crate) fn host_mounts(&self, world: &World, id: PodId) -> Vec<&Mount> {
+    pub(crate) fn user_mounts(&self, world: &World, id: PodId) -> Vec<&Mount> {
         let Some(pod) = self.pod(id) else {
             return Vec::new();
         };
@@ -132,7 +132,7 @@ impl Runtime {
             .collect()
     }
 
-    /// Returns the PV of each of the [`Runtime::host_mounts`], and whether a container sees it.
+    /// Returns the PV of each of the [`Runtime::user_mounts`], and whether a container sees it.
     pub(crate) fn late_bound_volumes(&self, world: &World, id: PodId) -> Vec<(VolumeId, bool)> {
         let is_visible = |disk: &str| {
             self.containers_of(id)
@@ -140,7 +140,7 @@ impl Runtime {
                 .flat_map(|(place, _)| self.mounts(world, place))
                 .any(|mount| *mount.disk == *disk)
         };
-        self.host_mounts(world, id)
+        self.user_mounts(world, id)
             .into_iter()
             .filter_map(|mount| {
                 let volume = self.volumes_on(&mount.disk).next()?;
@@ -171,9 +171,9 @@ impl Runtime {
         }
     }
 
-    /// Counts the files in the [`Runtime::host_mounts`] of a pod.
+    /// Counts the files in the [`Runtime::user_mounts`] of a pod.
     fn count_mounted_files(&self, world: &World, id: PodId) -> usize {
-        self.host_mounts(world, id)
+        self.user_mounts(world, id)
             .into_iter()
             .filter_map(|mount| self.mounted_root(mount))
             .map(|root| root.files().len())

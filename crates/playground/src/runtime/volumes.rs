@@ -229,16 +229,21 @@ impl<'a> Mounter<'a> {
         volume: &Value,
         old: Option<&MountedVolume>,
     ) -> Result<MountedVolume, MountError> {
+        let no_plugin = || MountError::SetUp("no volume plugin matched".into());
         let (kind, source) = volume
             .fields("")
             .find(|(field, _)| *field != "name")
-            .ok_or_else(|| MountError::SetUp("no volume plugin matched".into()))?;
+            .ok_or_else(no_plugin)?;
         match kind.as_str() {
             "emptyDir" => self.mount_empty_dir(source),
             "hostPath" => self.mount_host_path(volume),
             "nfs" => self.mount_nfs(volume),
             "persistentVolumeClaim" | "ephemeral" => self.mount_claim(volume, source),
-            _ => self.mount_projection(kind, source, old),
+            "configMap" | "downwardAPI" | "projected" | "secret" => {
+                self.mount_projection(kind, source, old)
+            }
+            // Admission has refused the other kinds.
+            _ => Err(no_plugin()),
         }
     }
 

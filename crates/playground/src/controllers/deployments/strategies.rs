@@ -5,8 +5,7 @@
 
 use super::{DESIRED, MAX, Rollout};
 use crate::json::JsonExt;
-use crate::objects::workload::AVAILABLE;
-use crate::objects::workload::REPLICAS;
+use crate::objects::workload::{AVAILABLE, REPLICAS};
 use crate::objects::{PodExt, WorkloadExt};
 use crate::store::{Kind, Object};
 use std::cmp::{Ordering, Reverse};

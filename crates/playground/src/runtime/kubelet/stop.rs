@@ -168,9 +168,9 @@ impl PodSync<'_> {
     }
 
     /// Removes the directory of a pod that has ended. Finalizers do not delay this, but a user's
-    /// mount in that directory does. Only then has the mirror left the object for this to delete.
+    /// mount in that directory does. In that case, the mirror has left its object to this function.
     pub(super) fn tear_down(&mut self) {
-        if !self.runtime.host_mounts(self.world, self.id).is_empty() {
+        if !self.runtime.user_mounts(self.world, self.id).is_empty() {
             self.runtime
                 .remove_through_mounts(self.world, self.id, &self.object);
             self.wake_at(self.world.now() + TEARDOWN_RETRY);
