@@ -33,6 +33,7 @@ mod session;
 mod store;
 mod template;
 mod terminal;
+mod timer;
 mod typos;
 mod why;
 mod workspace;

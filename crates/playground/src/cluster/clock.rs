@@ -42,18 +42,15 @@ pub(super) struct ControllerManager {
 impl ControllerManager {
     /// Returns whether the store has changed since the last round, or a timer has ended.
     fn has_work(&self, store: &Store) -> bool {
-        let mut timers = self
-            .memory
-            .timer
-            .into_iter()
-            .chain(self.memory.next_cron_job);
-        self.seen_version != store.version || timers.any(|time| time <= store.now)
+        self.seen_version != store.version
+            || self.memory.timer.has_ended(store.now)
+            || self.memory.next_cron_job.has_ended(store.now)
     }
 
     /// Each round sets the timers anew.
     fn begin_round(&mut self, store: &Store) {
-        self.memory.timer = None;
-        self.memory.next_cron_job = None;
+        self.memory.timer.clear();
+        self.memory.next_cron_job.clear();
         self.seen_version = store.version;
     }
 }
@@ -72,7 +69,7 @@ impl Cluster {
 
     /// Returns when a controller next acts by itself.
     pub(crate) fn next_control_step(&self) -> Option<Millis> {
-        self.earliest([self.model.next_wakeup(), self.manager.memory.timer])
+        self.earliest([self.model.next_wakeup(), self.manager.memory.timer.end()])
     }
 
     /// Returns when a controller, or a container that started at or after `since`, next acts by
@@ -83,7 +80,7 @@ impl Cluster {
 
     /// Returns the next step of anything, including the CronJobs that are due by `horizon`.
     pub(crate) fn next_step_with_cron_jobs(&self, horizon: Millis) -> Option<Millis> {
-        let cron_job = self.manager.memory.next_cron_job;
+        let cron_job = self.manager.memory.next_cron_job.end();
         let cron_job = cron_job.filter(|time| *time <= horizon);
         self.earliest([self.next_step(Millis::ZERO), cron_job])
     }

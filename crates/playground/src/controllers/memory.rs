@@ -2,6 +2,7 @@
 
 use super::work_set::WorkSet;
 use crate::store::Key;
+use crate::timer::Timer;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use tsunagu_model::time::Millis;
@@ -11,9 +12,9 @@ use tsunagu_model::time::Millis;
 pub(crate) struct Memory {
     pub(crate) work_set: WorkSet,
     /// When one of them next acts by itself.
-    pub(crate) timer: Option<Millis>,
+    pub(crate) timer: Timer,
     /// When a CronJob is next due. This is apart from the timer, because it never ends.
-    pub(crate) next_cron_job: Option<Millis>,
+    pub(crate) next_cron_job: Timer,
     /// When each Job may replace a failed pod, by its UID.
     pub(super) job_backoffs: BTreeMap<String, Millis>,
     /// A digest of each pod template that a workload has had, oldest first.
@@ -31,12 +32,12 @@ impl Memory {
 
     /// Makes the controllers run again at a future time, or earlier.
     pub(super) fn wake_at(&mut self, time: Millis) {
-        advance(&mut self.timer, time);
+        self.timer.end_by(time);
     }
 
     /// Makes the controllers run again when a CronJob is due, or earlier.
     pub(super) fn wake_for_cron_job(&mut self, time: Millis) {
-        advance(&mut self.next_cron_job, time);
+        self.next_cron_job.end_by(time);
     }
 
     /// Returns the digests of the pod templates that a workload has had, oldest first.
@@ -51,9 +52,4 @@ impl Memory {
         digests.push(digest);
         digests.len() - 1
     }
-}
-
-/// Sets a timer to `time`, unless it goes off before that.
-fn advance(timer: &mut Option<Millis>, time: Millis) {
-    *timer = Some(timer.map_or(time, |earlier| earlier.min(time)));
 }

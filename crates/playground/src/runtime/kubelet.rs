@@ -37,6 +37,7 @@ use super::{Place, Runtime};
 use crate::objects::{PodSpecExt, ResourceExt};
 use crate::seeds::{address, allocate};
 use crate::store::{Notice, Object, Store};
+use crate::timer::Timer;
 use eviction::PodFailure;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -57,7 +58,7 @@ pub(super) struct PodSandbox {
     /// The volumes by name, while they are mounted.
     pub(super) volumes: Option<BTreeMap<String, MountedVolume>>,
     /// When the kubelet has to look at the pod again. Each sync sets it anew.
-    timer: Option<Millis>,
+    timer: Timer,
     /// The last `FailedMount` event, which a retry does not repeat.
     mount_error: Option<String>,
     /// Why the kubelet has ended the pod for good.
@@ -74,7 +75,7 @@ impl PodSandbox {
             address,
             containers: vec![Container::default(); count],
             volumes: None,
-            timer: None,
+            timer: Timer::default(),
             mount_error: None,
             failure: None,
             is_stopping: false,
@@ -91,7 +92,7 @@ impl PodSandbox {
             .iter()
             .filter(is_recent)
             .filter_map(Container::next_probe)
-            .chain(self.timer)
+            .chain(self.timer.end())
             .min()
     }
 
@@ -100,7 +101,7 @@ impl PodSandbox {
     fn is_steady(&self, store: &Store) -> bool {
         let has_process = |container: &Container| container.process().is_some();
         let is_claim = |volume: &Value| volume["persistentVolumeClaim"].is_object();
-        self.timer.is_none()
+        !self.timer.is_set()
             && self.containers.iter().all(has_process)
             && self.pod.spec().volumes().iter().all(is_claim)
             && store.is_current(&self.pod)
@@ -211,7 +212,7 @@ impl<'a> PodSync<'a> {
     fn run(mut self) -> Vec<Command> {
         let reported = self.reported_state();
         self.sandbox_mut().pod = self.object.clone();
-        self.sandbox_mut().timer = None;
+        self.sandbox_mut().timer.clear();
 
         if !self.pod.process_running {
             self.stop_pod();
@@ -292,8 +293,7 @@ impl<'a> PodSync<'a> {
 
     /// Asks for another sync no later than `time`.
     fn wake_at(&mut self, time: Millis) {
-        let timer = &mut self.sandbox_mut().timer;
-        *timer = Some(timer.map_or(time, |earlier| earlier.min(time)));
+        self.sandbox_mut().timer.end_by(time);
     }
 
     fn record(&mut self, reason: &str, message: impl Into<String>) {

@@ -12,6 +12,7 @@ use crate::error::describe_abort;
 use crate::json::JsonExt;
 use crate::runtime::ProcessId;
 use crate::runtime::container::Container;
+use crate::timer::Timer;
 use serde_json::Value;
 use tsunagu_i18n::{Text, localized};
 use tsunagu_model::time::Millis;
@@ -41,7 +42,7 @@ struct Probe {
     first: Millis,
     period: Millis,
     /// The time of its next run, unless it is suspended.
-    due: Option<Millis>,
+    next_run: Timer,
     command: Option<RunningCommand>,
     /// Its verdict, which changes only when a result has come often enough in a row.
     is_passing: bool,
@@ -134,7 +135,7 @@ impl Probe {
             kind,
             first,
             period: duration(settings, "/periodSeconds"),
-            due: Some(first),
+            next_run: Timer::at(first),
             command: None,
             // A container is taken to be alive, but has to show that it has started and is ready.
             is_passing: kind == ProbeKind::Liveness,
@@ -148,7 +149,7 @@ impl Probe {
         let elapsed = now.0.checked_sub(self.first.0);
         let periods = elapsed.map_or(0, |elapsed| elapsed / self.period.0 + 1);
         let next = self.first + Millis(periods * self.period.0);
-        self.due = Some(self.due.map_or(next, |due| due.min(next)));
+        self.next_run.end_by(next);
     }
 
     /// Counts a result, and returns whether it has come often enough to be the verdict.
@@ -180,7 +181,7 @@ impl Container {
         }
         let next_step = |probe: &Probe| match probe.command {
             Some(command) => Some(command.timeout_at),
-            None => probe.due,
+            None => probe.next_run.end(),
         };
         self.probes.active().iter().filter_map(next_step).min()
     }
@@ -240,8 +241,8 @@ impl PodSync<'_> {
             self.kill_unhealthy(index, spec, kind.settings(spec), &message);
         } else if !is_decided || finding.is_volatile {
             probe.resume(now);
-        } else if !has_passed {
-            probe.due.get_or_insert(now + REMINDER);
+        } else if !has_passed && !probe.next_run.is_set() {
+            probe.next_run = Timer::at(now + REMINDER);
         }
     }
 }

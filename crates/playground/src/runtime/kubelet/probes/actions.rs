@@ -31,7 +31,8 @@ impl PodSync<'_> {
     ) -> Result<Option<Finding>, Abort> {
         let settings = probe.kind.settings(spec);
         let now = self.world.now();
-        if probe.command.is_none() && probe.due.take_if(|due| *due <= now).is_some() {
+        if probe.command.is_none() && probe.next_run.has_ended(now) {
+            probe.next_run.clear();
             self.runtime.steps += STEPS_PER_RUN;
             if let Some(abort) = self.runtime.idle_reason(self.container(index)) {
                 return Err(abort.clone());
