@@ -13,7 +13,7 @@ pub(crate) struct Memory {
     pub(crate) work_set: WorkSet,
     /// When one of them next acts by itself.
     pub(crate) timer: Timer,
-    /// When a CronJob is next due. This is apart from the timer, because it never ends.
+    /// When a CronJob is next due. This is apart from the timer, because a schedule has no end.
     pub(crate) next_cron_job: Timer,
     /// When each Job may replace a failed pod, by its UID.
     pub(super) job_backoffs: BTreeMap<String, Millis>,
