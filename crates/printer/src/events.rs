@@ -3,6 +3,7 @@
 //! Source: kubernetes v1.36 `pkg/controller/volume`, `pkg/scheduler`, `pkg/kubelet/events`,
 //! external-provisioner, and the events of a real control plane (1.34).
 
+use crate::errors::{attachment_error, driver_error, provisioning_error};
 use crate::fields::{CLAIM_KIND, POD_KIND, VOLUME_KIND, name_or_empty};
 use std::collections::BTreeMap;
 use tsunagu_model::cluster::{
@@ -131,11 +132,6 @@ impl Source<'_> {
             .map_or("", |class| class.driver.as_str())
     }
 
-    /// The error of the failed driver call.
-    fn error(&self) -> String {
-        self.event.refs.rule.map(rpc_error).unwrap_or_default()
-    }
-
     /// Adds the events for the pod that the simulation event refers to.
     fn add_pod_events(&self, pod: &Pod, recorder: &mut Recorder<'_>) {
         let refs = &self.event.refs;
@@ -193,8 +189,12 @@ impl Source<'_> {
                     let message = format!("AttachVolume.Attach succeeded for volume \"{volume}\" ");
                     recorder.record(NORMAL, "SuccessfulAttachVolume", ATTACH_DETACH, message);
                 }
-                EventKind::AttachFailed if self.is_waiting_for_attach(pod) => {
-                    let error = self.error();
+                EventKind::AttachFailed
+                    if let Some(rule) = self.event.refs.rule
+                        && self.is_waiting_for_attach(pod) =>
+                {
+                    let error =
+                        attachment_error(rule, volume, self.node_name(self.event.refs.node));
                     let message =
                         format!("AttachVolume.Attach failed for volume \"{volume}\" : {error}");
                     recorder.record(WARNING, "FailedAttachVolume", ATTACH_DETACH, message);
@@ -262,15 +262,20 @@ impl Source<'_> {
                 let message = format!("Successfully provisioned volume {}", self.volume_name());
                 recorder.record(NORMAL, "ProvisioningSucceeded", driver, message);
             }
-            EventKind::ProvisioningFailed => {
+            EventKind::ProvisioningFailed if let Some(rule) = self.event.refs.rule => {
                 let class = name_or_empty(claim.class.as_ref());
-                let error = self.error();
+                let error = provisioning_error(rule, self.world, claim);
                 let message =
                     format!("failed to provision volume with StorageClass \"{class}\": {error}");
                 recorder.record(WARNING, "ProvisioningFailed", driver, message);
             }
             EventKind::ClaimPending if let Some(rule) = self.event.refs.rule => {
                 add_pending_event(claim, rule, recorder);
+            }
+            EventKind::ClaimLost if self.event.refs.volume.is_some() => {
+                let message =
+                    "Two claims are bound to the same volume, this one is bound incorrectly";
+                recorder.record(WARNING, "ClaimMisbound", BINDER, message);
             }
             EventKind::ClaimLost => {
                 let message =
@@ -293,9 +298,9 @@ impl Source<'_> {
                 let message = format!("External resizer is resizing volume {volume}");
                 recorder.record(NORMAL, "Resizing", RESIZER, message);
             }
-            EventKind::VolumeResizeFailed => {
+            EventKind::VolumeResizeFailed if let Some(rule) = self.event.refs.rule => {
                 let driver = self.provisioner(claim);
-                let error = self.error();
+                let error = driver_error(rule);
                 let message =
                     format!("resize volume \"{volume}\" by resizer \"{driver}\" failed: {error}");
                 recorder.record(WARNING, "VolumeResizeFailed", RESIZER, message);
@@ -369,21 +374,6 @@ pub fn multi_attach_message(world: &World, event: &Event) -> String {
         format!("Volume is already used by pod(s) {}", users.join(", "))
     };
     format!("Multi-Attach error for volume \"{volume}\" {detail}")
-}
-
-/// Formats a driver's error as grpc-go does. The wording differs between drivers, so the rule's
-/// name is used unless there is a common message.
-pub(crate) fn rpc_error(rule: Rule) -> String {
-    let code = rule
-        .code()
-        .map_or("Internal".to_owned(), |code| format!("{code:?}"));
-    let description = match rule {
-        Rule::AttachLimitReached => "attachment limit exceeded",
-        Rule::MultiNodeUnsupported => "multi-node access modes are not supported",
-        Rule::AttachmentDeleting => "volume attachment is being deleted",
-        _ => rule.as_str(),
-    };
-    format!("rpc error: code = {code} desc = {description}")
 }
 
 fn add_external_provisioning_event(driver: &str, recorder: &mut Recorder<'_>) {

@@ -5,6 +5,7 @@
 //! Fields that are irrelevant to diagnosing a blocked object are omitted.
 
 mod describe;
+mod errors;
 pub mod etcd;
 mod events;
 mod fields;

@@ -3,7 +3,8 @@
 //! In the manifests, a null value stands for an omitted field.
 
 use crate::Printer;
-use crate::events::{EventRow, rpc_error, to_event_rows, unschedulable_message};
+use crate::errors::attachment_error;
+use crate::events::{EventRow, to_event_rows, unschedulable_message};
 use crate::fields::{
     self, CLAIM_KIND, GRACE_PERIOD, POD_KIND, VOLUME_KIND, attachment_name, claim_capacity,
     claim_phase, condition_status, is_running, pod_phase, resize_condition, volume_mode,
@@ -234,9 +235,11 @@ impl Printer {
             created_at,
         );
         set_deletion(&mut metadata, deleted_at, Millis::ZERO);
-        let error = attachment
-            .error
-            .map(|error| json!({"message": rpc_error(error.rule), "time": timestamp(error.at)}));
+        let error = attachment.error.map(|error| {
+            let (volume, node) = (attachment.volume.as_str(), attachment.node.as_str());
+            let message = attachment_error(error.rule, volume, node);
+            json!({"message": message, "time": timestamp(error.at)})
+        });
 
         json!({
             "apiVersion": STORAGE_API,

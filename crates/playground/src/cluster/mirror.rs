@@ -160,7 +160,8 @@ fn record(cluster: &mut Cluster, event: &Event) {
     if matches!(event.kind, EventKind::Running | EventKind::Stopped) {
         return;
     }
-    for manifest in event_manifests(&cluster.model, event) {
+    let loss = claims::as_loss(cluster, event);
+    for manifest in event_manifests(&cluster.model, loss.as_ref().unwrap_or(event)) {
         let about = &manifest["involvedObject"];
         let Some(kind) = Kind::new(about.text("/kind")) else {
             continue;

@@ -184,7 +184,8 @@ fn api_error(key: &Key, rule: Rule) -> Error {
             "only dynamically provisioned pvc can be resized and the storageclass that provisions \
              the pvc must support resize",
         ),
-        rule => key.not_simulated(rule.as_str()),
+        Rule::StillAttached => key.not_simulated("spec.accessModes"),
+        _ => key.not_simulated("spec"),
     }
 }
 

@@ -260,7 +260,8 @@ pub enum EventKind {
     ClaimDeleted,
     /// A PV became Released, because its PVC was removed.
     Released,
-    /// A PVC became Lost, because its PV is gone or refers to another PVC.
+    /// A PVC became Lost, because its PV is gone or refers to another PVC. Only in the latter case
+    /// does the event refer to the PV.
     ClaimLost,
     /// The `claimRef` of a PV was removed.
     ClaimRefCleared,

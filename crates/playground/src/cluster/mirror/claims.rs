@@ -8,7 +8,7 @@ use crate::objects::{ClaimExt, ResourceExt, claim, meta};
 use crate::store::{DeleteOptions, Kind, Object};
 use serde_json::Value;
 use std::collections::BTreeSet;
-use tsunagu_model::cluster::{Claim, ClaimId, World};
+use tsunagu_model::cluster::{Claim, ClaimId, Event, EventKind, World};
 
 /// Returns whether a condition of a PVC is one that the controllers leave alone.
 pub(crate) fn is_custom_condition(condition: &Value) -> bool {
@@ -28,6 +28,23 @@ pub(super) fn mirror(cluster: &mut Cluster, step: &ModelStep<'_>) {
             mirror_claim(cluster, step, id, claim);
         }
     }
+}
+
+/// Returns the event that replaces one about a Pending PVC, if that is an exported one. It claims to
+/// have been bound, which the model does not know, and so is Lost.
+pub(super) fn as_loss(cluster: &Cluster, event: &Event) -> Option<Event> {
+    let id = event
+        .refs
+        .claim
+        .filter(|_| event.kind == EventKind::ClaimPending)?;
+    let object = cluster.model.claim_object(&cluster.store, id);
+    object.filter(|object| object.phase() == "Lost")?;
+    let name = cluster.model.claim(id)?.spec.volume_name.as_ref()?;
+
+    let mut loss = event.clone();
+    loss.kind = EventKind::ClaimLost;
+    loss.refs.volume = cluster.model.volume_named(name);
+    Some(loss)
 }
 
 /// Gives the files more room once the model has finished an expansion.

@@ -143,7 +143,11 @@ impl World {
             _ => EventKind::ClaimPending,
         };
         if let Some(rule) = blocker {
-            let refs = ObjectRefs::claim(id).with_rule(rule);
+            let is_misbound = |volume: &VolumeId| {
+                kind == EventKind::ClaimLost && self.volumes[volume.index()].exists()
+            };
+            let volume = self.claims[id.index()].volume.filter(is_misbound);
+            let refs = ObjectRefs::claim(id).with_volume(volume).with_rule(rule);
             self.record_event(log, Actor::PvController, kind, refs);
         }
     }
