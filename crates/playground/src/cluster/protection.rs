@@ -3,16 +3,23 @@
 //! The model decides when their finalizers come off. This module puts them on, and handles the other
 //! finalizers, which the model does not know. One on a PV keeps only the object, and not its volume.
 //!
-//! Source: Kubernetes v1.34 `pvcprotection` and `pvprotection` in `pkg/controller/volume`.
+//! Source: Kubernetes v1.34 `pvcprotection`, `pvprotection` and `modifyDeletionFinalizers` in
+//! `pkg/controller/volume`; `handleProtectionFinalizer` of the external-provisioner, and
+//! `SyncNewOrUpdatedPersistentVolume` of the external-attacher.
 
-use super::Cluster;
+use super::{Cluster, drivers};
 use crate::json::JsonExt;
-use crate::objects::{PodExt, ResourceExt, meta};
+use crate::objects::volume::csi_source;
+use crate::objects::{PodExt, ResourceExt, VolumeExt, meta};
 use crate::store::{FOREGROUND, Key, Kind, ORPHAN, Object};
 use tsunagu_model::cluster::Operation;
 
 pub(super) const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
 pub(super) const VOLUME_PROTECTION: &str = "kubernetes.io/pv-protection";
+/// Keeps a PV until the external-provisioner has deleted its volume.
+const EXTERNAL_DELETION: &str = "external-provisioner.volume.kubernetes.io/finalizer";
+/// Does the same for a provisioner that is built into Kubernetes.
+const IN_TREE_DELETION: &str = "kubernetes.io/pv-controller";
 
 pub(super) fn sync(cluster: &mut Cluster) {
     for (kind, finalizer) in [
@@ -28,6 +35,17 @@ pub(super) fn sync(cluster: &mut Cluster) {
     for claim in cluster.store.select(Kind::CLAIM, Object::is_terminating) {
         hold_if_needed(cluster, &claim);
     }
+    // Only a PV that was exported from a real cluster has the finalizers of its driver.
+    let has_others = |volume: &Object| volume.finalizers().iter().any(|it| it != VOLUME_PROTECTION);
+    for volume in cluster.store.select(Kind::VOLUME, has_others) {
+        release_from_provisioner(cluster, &volume);
+        release_from_attacher(cluster, &volume);
+    }
+}
+
+/// Returns the finalizer with which the external-attacher of a driver keeps an object.
+pub(super) fn attacher_finalizer(driver: &str) -> String {
+    format!("external-attacher/{}", driver.replace('.', "-"))
 }
 
 /// Returns whether a pod keeps a PVC from being removed. Once shut down, it lets its own ones go.
@@ -54,6 +72,46 @@ fn hold_if_needed(cluster: &mut Cluster, claim: &Object) {
         cluster
             .model
             .set_stalled(Operation::FinalizeClaim(id), is_held);
+    }
+}
+
+/// Removes the finalizer of a PV's provisioner if its volume has been deleted, or is to be kept. As
+/// in a real cluster, it stays on a deleted PV with the policy `Delete` that was never Released.
+fn release_from_provisioner(cluster: &mut Cluster, volume: &Object) {
+    let csi = csi_source(volume.spec());
+    let driver = csi.as_ref().map(|csi| csi.text("/driver"));
+    let Some(provisioner) = volume.provisioned_by().or(driver) else {
+        return;
+    };
+    let id = cluster.model.volume_id(volume);
+    let is_deleted = cluster.model.live_id(volume).is_none()
+        && id.is_some_and(|id| cluster.runtime.is_destroyed(id));
+    let is_done = is_deleted || volume.reclaim_policy() != "Delete";
+
+    if is_done && drivers::runs(&cluster.model, provisioner) {
+        cluster
+            .store
+            .remove_finalizer(&volume.key, EXTERNAL_DELETION);
+    }
+    // The PV controller leaves a disk that has been migrated to its CSI driver.
+    if provisioner.starts_with("kubernetes.io/") && (is_done || driver.is_some()) {
+        cluster
+            .store
+            .remove_finalizer(&volume.key, IN_TREE_DELETION);
+    }
+}
+
+/// Removes the finalizer of a deleted PV's attacher, once no VolumeAttachment names that PV.
+fn release_from_attacher(cluster: &mut Cluster, volume: &Object) {
+    let csi = csi_source(volume.spec()).unwrap_or_default();
+    let driver = csi.text("/driver");
+    let is_attached = cluster.store.list(Kind::ATTACHMENT).any(|attachment| {
+        attachment.text("/spec/source/persistentVolumeName") == &*volume.key.name
+    });
+    if volume.is_terminating() && !is_attached && drivers::runs_csi(&cluster.model, driver) {
+        cluster
+            .store
+            .remove_finalizer(&volume.key, &attacher_finalizer(driver));
     }
 }
 

@@ -1,6 +1,7 @@
 //! Mirrors the objects of the CSI machinery: VolumeAttachments, CSIDrivers and CSINodes.
 
 use super::{ModelStep, fields_of};
+use crate::cluster::protection::attacher_finalizer;
 use crate::cluster::{Cluster, drivers};
 use crate::json::{JsonExt, non_empty};
 use crate::objects::{ResourceExt, meta};
@@ -61,7 +62,7 @@ fn replace_all(store: &mut Store, kind: Kind, printed: Vec<Value>, field: &str) 
 fn write(store: &mut Store, key: &Key, mut manifest: Value, field: &str) {
     let is_deleted = manifest.is_terminating();
     let attacher = manifest.at("/spec/attacher").as_str();
-    let finalizers = attacher.map(|name| [format!("external-attacher/{}", name.replace('.', "-"))]);
+    let finalizers = attacher.map(|name| [attacher_finalizer(name)]);
     manifest["metadata"] = json!({"finalizers": finalizers});
     normalize(key, &mut manifest);
 
