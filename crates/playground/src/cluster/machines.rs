@@ -1,6 +1,6 @@
 //! Turns a placement into nodes, and the failures that `sim` causes into commands of the model.
 
-use super::Cluster;
+use super::{Cluster, platforms};
 use crate::placement::Machine;
 use crate::runtime::{ApiState, FailureDomains, NODE_RESOURCES, Source, Supply};
 use tsunagu_model::cluster::{
@@ -32,6 +32,7 @@ pub(super) fn node_spec(machine: &Machine) -> NodeSpec {
     NodeSpec {
         zone: Some(Zone::new_unchecked(&machine.zone)),
         labels: labels.collect(),
+        limits: platforms::attach_limits(),
         taints: taints.collect(),
         allocatable: Some(allocatable.into_iter().collect()),
         ..NodeSpec::new(Name::new_unchecked(&machine.name))

@@ -1,4 +1,5 @@
-//! What the platforms of `platforms.yaml` bring: StorageClasses, node labels and volume sources.
+//! What the platforms of `platforms.yaml` bring: StorageClasses, node labels, attach limits and
+//! volume sources.
 //!
 //! A tutorial takes the classes of its platform for granted, such as `gp2` or `local-path`. No real
 //! cluster has them all, so each appears here only when a PVC names it.
@@ -19,7 +20,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::LazyLock;
 use tsunagu_i18n::localized;
-use tsunagu_model::cluster::Command;
+use tsunagu_model::cluster::{Command, VolumeLimit};
+use tsunagu_model::names::Name;
 
 static PLATFORMS: LazyLock<Platforms> = LazyLock::new(|| built_in(include_str!("platforms.yaml")));
 
@@ -29,6 +31,7 @@ static PLATFORMS: LazyLock<Platforms> = LazyLock::new(|| built_in(include_str!("
 struct Platforms {
     classes: Vec<PlatformClass>,
     node_labels: BTreeMap<String, [String; 2]>,
+    attach_limits: BTreeMap<String, u32>,
     rounds_up: DriverPattern,
     uses_smb: DriverPattern,
     sources: Vec<(DriverPattern, Value)>,
@@ -209,6 +212,18 @@ pub(super) fn label_nodes(cluster: &mut Cluster, driver: &str) {
             cluster.model.notify(&Command::SetNodeLabels(id, labels));
         }
     }
+}
+
+/// Returns the limits of every node. Its CSINode shows those of the drivers that are installed.
+pub(super) fn attach_limits() -> Vec<VolumeLimit> {
+    let limits = PLATFORMS.attach_limits.iter();
+    limits
+        .map(|(driver, &count)| VolumeLimit {
+            driver: Name::new_unchecked(driver),
+            advertised: Some(count),
+            actual: Some(count),
+        })
+        .collect()
 }
 
 /// Translates the topology label of a driver to the standard one, which the model uses.

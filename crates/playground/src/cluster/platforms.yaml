@@ -78,6 +78,25 @@ nodeLabels:
   zfs.csi.openebs.io: [openebs.io/nodename, *node]
   topolvm.io: [topology.topolvm.io/node, *node]
 
+# How many volumes of a driver a node can attach. For Amazon, Azure, Google, Linode and Alibaba, that
+# depends on the machine type, and this is the limit of a common one.
+attachLimits:
+  blockvolume.csi.oraclecloud.com: 32
+  cinder.csi.openstack.org: &cinder-limit 256
+  kubernetes.io/cinder: *cinder-limit
+  csi.hetzner.cloud: 16
+  csi.vsphere.vmware.com: 59
+  disk.csi.azure.com: &azure-limit 16
+  kubernetes.io/azure-disk: *azure-limit
+  diskplugin.csi.alibabacloud.com: 15
+  dobs.csi.digitalocean.com: 7
+  ebs.csi.aws.com: &ebs-limit 25
+  ebs.csi.eks.amazonaws.com: *ebs-limit
+  kubernetes.io/aws-ebs: *ebs-limit
+  linodebs.csi.linode.com: 7
+  pd.csi.storage.gke.io: &gce-limit 127
+  kubernetes.io/gce-pd: *gce-limit
+
 # A regular expression for the provisioners whose disks come in whole GiB, or in larger steps.
 roundsUp: \bebs\b|gce-pd|gke|azure|cinder|hetzner|alibaba|digitalocean|linode|oracle
 
