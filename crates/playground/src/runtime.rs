@@ -38,7 +38,7 @@ pub(crate) use images::{is_database, is_valid_image, surely_exists};
 pub(crate) use network::{node_address, selected_pods, target_port};
 pub(crate) use processes::{Process, ProcessId};
 pub(crate) use programs::{NODE_PROGRAMS, TERMINAL_PROGRAMS, etcdctl};
-pub(crate) use storage::{FILESTORE_ADDRESS, Source};
+pub(crate) use storage::{FILESTORE_ADDRESS, Source, serving_node};
 pub(crate) use volumes::{NOT_BOUND, check_nfs, claim_error, unprocessed};
 
 use crate::notes::Notes;
@@ -187,6 +187,7 @@ impl Runtime {
             return container.environment.clone();
         }
         let mut environment = Environment::default();
+        environment.log_in("root", HOME, "/bin/bash");
         environment.enter(HOME);
         // On a member of etcd, `etcdctl` finds that one by default.
         let mut members = self.domains.members();

@@ -102,6 +102,14 @@ impl Environment {
         (self.directory, self.directory_mount) = (directory.into(), None);
     }
 
+    /// Sets the variables that describe the account of a login.
+    pub fn log_in(&mut self, name: &str, home: &str, shell: &str) {
+        self.export("USER", name);
+        self.export("LOGNAME", name);
+        self.export("HOME", home);
+        self.export("SHELL", shell);
+    }
+
     /// Makes a path absolute and [normalizes](normalize) it, without following links.
     #[must_use]
     pub fn absolute(&self, path: &str) -> String {

@@ -313,7 +313,11 @@ impl<'a> Files<'a> {
         if path == "/proc/mounts" {
             let line = |(mount, disk): (&Mount, &Disk)| {
                 let (device, options) = (mount.device(disk), mount.all_options());
-                format!("{device} {} {} {options} 0 0\n", mount.target, disk.format)
+                format!(
+                    "{device} {} {} {options} 0 0\n",
+                    mount.target,
+                    mount.format(disk)
+                )
             };
             return Ok(self.mounts().map(line).collect::<String>().into());
         }

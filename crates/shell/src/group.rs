@@ -195,7 +195,7 @@ impl ProcessGroup {
         }
     }
 
-    fn all(&self) -> impl DoubleEndedIterator<Item = &Process> {
+    pub(crate) fn all(&self) -> impl DoubleEndedIterator<Item = &Process> {
         self.processes.values().filter_map(Option::as_deref)
     }
 
@@ -225,16 +225,18 @@ impl ProcessGroup {
     /// nothing else.
     #[must_use]
     pub fn wait(&self) -> Wait {
-        let earliest = |is_background| {
-            let processes = self.all().filter(|it| it.is_background == is_background);
-            processes
-                .map(Process::wait)
-                .min()
-                .filter(|it| *it != Wait::Forever)
-        };
-        earliest(false)
-            .or_else(|| earliest(true))
+        self.earliest_wait(false)
+            .or_else(|| self.earliest_wait(true))
             .unwrap_or(Wait::Forever)
+    }
+
+    /// Returns what ends the first wait of the background jobs, or of the other processes.
+    pub(crate) fn earliest_wait(&self, is_background: bool) -> Option<Wait> {
+        let processes = self.all().filter(|it| it.is_background == is_background);
+        processes
+            .map(Process::wait)
+            .min()
+            .filter(|it| *it != Wait::Forever)
     }
 
     /// Returns whether a background job is running.
@@ -297,31 +299,11 @@ impl ProcessGroup {
         self.input().data = Data::default();
     }
 
-    /// Sends SIGTERM as to PID 1, which ignores it unless it has a `trap`. The handler runs in a
-    /// subshell. If that calls `exit`, the program ends.
-    pub fn terminate(&mut self) {
-        let handler = self.all().find_map(|process| {
-            let script = Frame::of(Task::Script(process.traps.get("TERM")?.clone()));
-            Some(Process {
-                is_signal_handler: true,
-                ..process.fork(script)
-            })
-        });
-        // If there are too many processes, the signal is lost.
-        let _ = handler.map(|handler| self.start(handler));
-    }
-
     /// Returns why the program could not be started, in the words of a container runtime, and the
     /// name that was probably meant.
     #[must_use]
     pub fn exec_error(&self) -> Option<&(String, Option<String>)> {
         self.exec_error.as_ref()
-    }
-
-    /// Returns whether the handler that [`ProcessGroup::terminate`] started is still running.
-    #[must_use]
-    pub fn is_handling_signal(&self) -> bool {
-        self.all().any(|it| it.is_signal_handler)
     }
 
     /// Ends all processes, and the program with this exit code.

@@ -4,6 +4,9 @@ use crate::disk::{Disk, Disks, Inode, strip_directory};
 use crate::error::Errno;
 use std::rc::Rc;
 
+/// The type of file system of everything that is reached over the network.
+pub const NFS: &str = "nfs4";
+
 /// A directory or file of a disk that appears at another path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mount {
@@ -20,6 +23,8 @@ pub struct Mount {
     pub is_read_only: bool,
     /// Further options, separated by commas. They are only shown.
     pub options: Rc<str>,
+    /// The NFS server, such as `node-a:`, if the disk is that machine's own and not a share.
+    pub server: Option<Rc<str>>,
 }
 
 impl Mount {
@@ -33,6 +38,7 @@ impl Mount {
             source: "/".into(),
             is_read_only: false,
             options: "relatime".into(),
+            server: None,
         }
     }
 
@@ -42,10 +48,17 @@ impl Mount {
         self.id != 0
     }
 
+    /// Returns the type of file system as which it shows its disk.
+    #[must_use]
+    pub fn format(&self, disk: &Disk) -> &'static str {
+        self.server.as_ref().map_or(disk.format, |_| NFS)
+    }
+
     /// Returns the source that `df` and `mount` show. That of an NFS mount includes the path.
     pub(crate) fn device(&self, disk: &Disk) -> String {
-        let is_export = disk.format == "nfs4" && (self.source != "/" || disk.device.ends_with(':'));
-        [&*disk.device, if is_export { &*self.source } else { "" }].concat()
+        let device = self.server.as_deref().unwrap_or(&disk.device);
+        let is_export = self.format(disk) == NFS && (self.source != "/" || device.ends_with(':'));
+        [device, if is_export { &*self.source } else { "" }].concat()
     }
 
     pub(crate) fn all_options(&self) -> String {

@@ -8,6 +8,7 @@ use crate::error::Wait;
 use crate::files::OpenFile;
 use crate::mount::Mount;
 use crate::polling::{Iteration, State};
+use crate::signal::EXIT;
 use crate::syntax::{Branches, Command, Loop};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -43,7 +44,8 @@ pub(crate) struct Process {
     pub(crate) prompt: Option<Prompt>,
     pub(crate) is_interactive: bool,
     pub(crate) is_background: bool,
-    pub(crate) is_signal_handler: bool,
+    /// Whether the handler of `TERM` runs once the current command has ended.
+    pub(crate) has_pending_trap: bool,
     /// Whether it is a subshell in a condition, where `set -e` has no effect.
     pub(crate) is_tested: bool,
 }
@@ -99,6 +101,8 @@ pub(crate) enum Frame {
     /// Ends a function or a sourced file, and restores the caller's arguments if it had its own.
     Return(Option<Vec<String>>),
     RestoreVariable(Rc<str>, Variable),
+    /// Ends the handler of a signal, and gives `$?` this value back.
+    EndTrap(u8),
     /// Ends the process, with the current status unless one is given.
     Exit(Option<u8>),
 }
@@ -154,7 +158,7 @@ impl Process {
             prompt: None,
             is_interactive: false,
             is_background: false,
-            is_signal_handler: false,
+            has_pending_trap: false,
             is_tested: false,
         }
     }
@@ -183,8 +187,11 @@ impl Process {
 
     /// Returns what to do next, or `None` if the process has ended.
     pub(crate) fn next_frame(&mut self) -> Option<Frame> {
+        if self.has_pending_trap && !self.is_in_command() {
+            self.start_pending_trap();
+        }
         self.frames.pop().or_else(|| {
-            let handler = self.traps.remove("EXIT")?;
+            let handler = self.traps.remove(EXIT)?;
             self.frames.push(Frame::Exit(Some(self.status)));
             Some(Frame::of(Task::Script(handler)))
         })

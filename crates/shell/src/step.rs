@@ -143,10 +143,8 @@ impl<'a> Step<'a> {
             Frame::Exit(code) => {
                 self.process.unwind(0);
                 self.process.status = code.unwrap_or(status);
-                if self.process.is_signal_handler {
-                    self.group.exit(self.process.status);
-                }
             }
+            Frame::EndTrap(earlier) => self.process.status = earlier,
             frame @ Frame::Return(_) => {
                 self.process.restore(frame);
                 self.process.finish(status);
@@ -865,7 +863,11 @@ impl<'a> Step<'a> {
                 self.push([Frame::of(Task::Script(script))]);
             }
             Request::Run { arguments, exits } => {
-                self.push(exits.then_some(Frame::Exit(None)));
+                if exits {
+                    // The program replaces the shell.
+                    process.traps.clear();
+                    self.push([Frame::Exit(None)]);
+                }
                 self.push([Frame::of(Task::Program(arguments))]);
             }
             Request::Spawn {

@@ -66,6 +66,41 @@ fn a_terminal_survives_errors_and_interrupts() {
     }
 }
 
+/// Each row is what the real shell does as PID 1, if it gets the signal after one second. `sh` stands
+/// for both dash and BusyBox.
+#[test]
+fn pid_1_gets_only_the_signals_that_it_handles() {
+    #[rustfmt::skip]
+    let rows = [
+        // The shell, its script, the output, the exit code, and the second at which it exits.
+        ("bash", "sleep 3; echo after", "after\n", 0, 3),
+        ("bash", "trap 'echo bye $?' EXIT; sleep 3; echo after", "bye 0\n", 143, 1),
+        ("sh", "trap 'echo bye $?' EXIT; sleep 3; echo after", "after\nbye 0\n", 0, 3),
+        ("bash", "trap 'echo bye; exit 5' EXIT; sleep 3 & wait", "bye\n", 143, 1),
+        ("bash", "trap '' TERM; trap 'echo e' EXIT; sleep 3 & wait; echo w $?", "w 0\ne\n", 0, 3),
+        ("sh", "trap 'echo t $?' TERM; sleep 3 & wait; echo w $?", "t 143\nw 143\n", 0, 1),
+        ("sh", "set -e; trap : TERM; sleep 3 & wait; echo w", "", 143, 1),
+        ("sh", "trap 'echo e' EXIT; trap 'exit 4' TERM; sleep 3 & wait $!", "e\n", 4, 1),
+        ("sh", "trap 'echo t' TERM; sleep 3; echo after $?", "t\nafter 0\n", 0, 3),
+        ("sh", "trap 'echo t; exit 0' TERM; sleep 3; echo after", "t\n", 0, 3),
+        ("sh", "trap 'echo t; exit 2' TERM; read x; echo r", "t\n", 2, 1),
+        ("sh", "trap 'echo t; exit' TERM; exec sleep 3", "", 0, 3),
+    ];
+    for (shell, script, output, code, second) in rows {
+        let mut machine = Machine::new("box");
+        let mut group = ProcessGroup::new(&[shell, "-c", script], Environment::default());
+        group.input().is_closed = false;
+        group.run(&mut machine);
+        machine.now = 1000;
+        group.terminate(None);
+        assert_eq!(
+            (machine.run(&mut group), group.take_text(), machine.now),
+            (Ok(code), output.into(), second * 1000),
+            "{shell}: {script}"
+        );
+    }
+}
+
 #[test]
 fn mounts_have_their_own_size_and_access() {
     let mut machine = Machine::new("box");

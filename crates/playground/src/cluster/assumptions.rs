@@ -7,8 +7,9 @@ use crate::notes::Notes;
 use crate::objects::{
     ClassExt, ContainerExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt, WorkloadExt,
 };
-use crate::runtime::{Source, is_valid_image, surely_exists};
+use crate::runtime::{Source, is_valid_image, serving_node, surely_exists};
 use crate::store::{Kind, Object};
+use std::collections::BTreeSet;
 use tsunagu_i18n::{Text, localized};
 use tsunagu_manifests::drivers::{NO_PROVISIONER, is_well_known_class};
 use tsunagu_shell::normalize;
@@ -49,6 +50,7 @@ fn assumptions(cluster: &Cluster, object: &Object) -> Vec<Text> {
     notes.extend(service_account_note(cluster, object));
     notes.extend(provisioner::parameter_notes(&cluster.model, object));
     notes.extend(hidden_program_notes(object));
+    notes.extend(repeated_claim_note(object));
     notes.extend(driver_note(cluster, object));
     let claims = object.claim_templates().iter().chain([&**object]);
     notes.extend(claims.filter_map(|claim| class_note(cluster, claim.class_name()?)));
@@ -71,6 +73,12 @@ fn image_notes(object: &Object) -> impl Iterator<Item = Text> {
 
 fn storage_note(cluster: &Cluster, source: Source) -> Option<Text> {
     match source {
+        Source::Export(server, path) if serving_node(&cluster.model, &server).is_some() => {
+            Some(localized!(
+                "{server}{path} はノードのディレクトリで、存在してエクスポート済みのものとして扱う。ここでは、そのノードが停止してもアクセスできる。",
+                "{server}{path} is a directory of a node, and is assumed to exist and to be exported. Here, it stays available while that node is down."
+            ))
+        }
         Source::Export(server, path) => Some(localized!(
             "エクスポート {server}{path} は、サーバー名を解決できれば、存在して誰でも書き込めるものとして扱う。",
             "If its server's name resolves, the export {server}{path} is assumed to exist, and to let everybody write."
@@ -113,6 +121,20 @@ fn hidden_program_notes(object: &Object) -> impl Iterator<Item = Text> {
                 "A volume at {path} hides the image's programs, so a real container often fails to start. Here, it runs."
             )
         })
+}
+
+/// Source: `WaitForAttachAndMount` in `pkg/kubelet/volumemanager`, which knew a PV under only one of
+/// its names in a pod.
+fn repeated_claim_note(object: &Object) -> Option<Text> {
+    let mut seen = BTreeSet::new();
+    let volumes = object.pod_spec().volumes().iter();
+    let name = volumes
+        .filter_map(|volume| volume.at("/persistentVolumeClaim/claimName").as_str())
+        .find(|name| !seen.insert(*name))?;
+    Some(localized!(
+        "PVC {name} を複数のボリュームで指定した Pod は、Kubernetes 1.34 までは ContainerCreating のままになる。ここでは 1.35 以降と同じく動く。",
+        "Up to Kubernetes 1.34, a pod that names PVC {name} in two volumes stays in ContainerCreating. Here it runs, as it does from 1.35."
+    ))
 }
 
 /// Returns the note on the driver that a StorageClass, a CSIDriver or a PV names.

@@ -52,7 +52,7 @@ impl Runtime {
         if runs_nginx || process.group.abort().is_some() {
             process.group.exit(0);
         } else {
-            process.group.terminate();
+            process.group.terminate(None);
         }
     }
 }

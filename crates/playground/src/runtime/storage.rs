@@ -5,7 +5,7 @@
 //!
 //! Not modeled: caches. Every write reaches its disk at once.
 
-use super::{Runtime, node_disk, to_unix};
+use super::{Runtime, node_address, node_disk, to_unix};
 use crate::json::JsonExt;
 use crate::objects::ResourceExt;
 use crate::objects::values::bytes;
@@ -14,8 +14,8 @@ use crate::store::Object;
 use serde_json::Value;
 use std::rc::Rc;
 use tsunagu_model::cluster::{CsiDriver, Quantity, VolumeId, World};
-use tsunagu_model::time::Millis;
-use tsunagu_shell::{Disk, Errno, Inode, Mount, normalize, strip_directory};
+use tsunagu_model::names::NodeId;
+use tsunagu_shell::{Disk, Errno, Inode, Mount, NFS, normalize, strip_directory};
 
 /// The NFS server that has the volumes of the Filestore driver, and exports nothing else.
 pub(crate) const FILESTORE_ADDRESS: &str = "10.0.0.2";
@@ -23,8 +23,6 @@ pub(crate) const FILESTORE_ADDRESS: &str = "10.0.0.2";
 pub(super) const DEVICE_PREFIX: &str = "/dev/nvme";
 /// The file that stands for a volume with `volumeMode: Block`.
 pub(super) const BLOCK_DEVICE: &str = "/device";
-/// The type of file system of everything that is reached over the network.
-pub(super) const NFS: &str = "nfs4";
 /// The size of an NFS export, whose PV limits nothing.
 const EXPORT_BYTES: u64 = 10 << 40;
 
@@ -33,7 +31,7 @@ const EXPORT_BYTES: u64 = 10 << 40;
 pub(crate) enum Source {
     /// A whole disk, named `DRIVER^HANDLE`.
     Disk(Rc<str>),
-    /// A path on the disk of an NFS server, named `SERVER:`.
+    /// A path on an NFS server, which is written `SERVER:`.
     Export(Rc<str>, String),
     /// A path on whichever node mounts it.
     Host(String),
@@ -142,7 +140,9 @@ impl Runtime {
         };
         match (self.source(id), world.volume(id)) {
             (Some(Source::Disk(name)), _) => vec![replica(name.clone(), "/")],
-            (Some(Source::Export(server, path)), _) => vec![replica(server.clone(), path)],
+            (Some(Source::Export(server, path)), _) => {
+                vec![replica(server_disk(world, server), path)]
+            }
             (Some(Source::Host(path)), Some(volume)) => world
                 .nodes()
                 .filter(|(_, node)| volume.spec.is_accessible_from(&node.labels))
@@ -278,12 +278,13 @@ impl Runtime {
 
 /// NFS servers. One that has the volumes of a CSI driver exports those, and any other every path.
 impl Runtime {
-    /// Returns whether a PV or a pod has named this server.
-    pub(super) fn has_server(&self, server: &str) -> bool {
+    /// Returns whether a server is a node, or a PV or a pod has named it.
+    pub(super) fn has_server(&self, world: &World, server: &str) -> bool {
         let prefix = format!("{server}:");
         let is_export =
             |source: &Source| matches!(source, Source::Export(name, _) if **name == prefix);
         server == FILESTORE_ADDRESS
+            || serving_node(world, &prefix).is_some()
             || self
                 .disks
                 .values()
@@ -295,25 +296,32 @@ impl Runtime {
     /// gives.
     pub(super) fn export(
         &mut self,
+        world: &World,
         server: &str,
         path: &str,
-        now: Millis,
     ) -> Result<Mount, String> {
         let is_filestore = server.strip_suffix(':') == Some(FILESTORE_ADDRESS);
         if is_filestore || self.shares(server).next().is_some() {
             return self.export_share(server, path);
         }
 
-        let empty = Inode::directory(0o777, to_unix(now));
-        let disk = self.disks.entry(server.into());
-        let disk = disk.or_insert_with(|| Disk::new(server, NFS, EXPORT_BYTES, empty.clone()));
+        let name = server_disk(world, server);
+        let is_node = serving_node(world, server).is_some();
+        let empty = Inode::directory(0o777, to_unix(world.now()));
+        if !is_node {
+            let disk = self.disks.entry(name.clone());
+            disk.or_insert_with(|| Disk::new(server, NFS, EXPORT_BYTES, empty.clone()));
+        }
+        // A node loses its disk with its zone.
+        let disk = self.disks.get_mut(&name).ok_or("Connection timed out")?;
         if disk.get(path).is_none() {
             disk.install(path, empty)
                 .map_err(|errno| errno.to_string())?;
         }
         Ok(Mount {
             source: path.into(),
-            ..Mount::root(server.into())
+            server: is_node.then(|| server.into()),
+            ..Mount::root(name)
         })
     }
 
@@ -342,6 +350,20 @@ impl Runtime {
             .filter_map(|source| self.disks.get_key_value(source.disk()?))
             .filter(move |(_, disk)| disk.device.starts_with(server))
     }
+}
+
+/// Returns the node whose name or address an NFS server such as `node-a:` has.
+pub(crate) fn serving_node(world: &World, server: &str) -> Option<NodeId> {
+    let host = server.strip_suffix(':')?;
+    let mut nodes = world.nodes();
+    let (id, _) =
+        nodes.find(|(id, node)| node.spec.name.as_str() == host || node_address(*id) == host)?;
+    Some(id)
+}
+
+/// Returns the name of the disk that has the exports of an NFS server.
+fn server_disk(world: &World, server: &str) -> Rc<str> {
+    serving_node(world, server).map_or_else(|| server.into(), |node| node_disk(world, node))
 }
 
 /// A request to a CSI driver for the disk of a PV.

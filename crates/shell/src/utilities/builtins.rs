@@ -4,6 +4,7 @@ use crate::call::{Call, Request, STDERR};
 use crate::error::{Errno, Result, Stop};
 use crate::files::{EXECUTE, Files};
 use crate::process::{LEADER, TERMINATED};
+use crate::signal::{EXIT, TERM};
 use std::rc::Rc;
 
 /// Parses the only argument as a number.
@@ -288,8 +289,8 @@ pub(super) fn trap(call: &mut Call<'_>, _: &mut Files<'_>) -> Result {
         .split_first()
         .ok_or_else(|| Stop::unsupported("trap without arguments"))?;
     let name = |signal: &String| match signal.to_uppercase().trim_start_matches("SIG") {
-        "0" => Ok("EXIT".into()),
-        "15" => Ok("TERM".into()),
+        "0" => Ok(EXIT.into()),
+        "15" => Ok(TERM.into()),
         "ERR" | "DEBUG" | "RETURN" => Err(Stop::unsupported(format!("trap {signal}"))),
         name => Ok(name.into()),
     };
@@ -301,10 +302,9 @@ pub(super) fn trap(call: &mut Call<'_>, _: &mut Files<'_>) -> Result {
 
 /// `kill` and `wait`. Every signal ends a job.
 pub(super) fn jobs(call: &mut Call<'_>, _: &mut Files<'_>) -> Result {
-    let is_signal = |word: &&String| {
-        call.name == "kill"
-            && ["-9", "-15", "-KILL", "-TERM", "-SIGKILL", "-SIGTERM"].contains(&word.as_str())
-    };
+    let is_kill = |word: &String| ["-9", "-KILL", "-SIGKILL"].contains(&word.as_str());
+    let is_term = |word: &String| ["-15", "-TERM", "-SIGTERM"].contains(&word.as_str());
+    let is_signal = |word: &&String| call.name == "kill" && (is_kill(word) || is_term(word));
     let pid = |word: &String| {
         word.parse()
             .map_err(|_| Stop::unsupported(format!("{} {word}", call.name)))
@@ -317,6 +317,8 @@ pub(super) fn jobs(call: &mut Call<'_>, _: &mut Files<'_>) -> Result {
         .collect::<Result<_>>()?;
     match &jobs[..] {
         _ if call.name == "wait" => call.ask(Request::WaitForJobs(jobs)),
+        // PID 1 gets only the signals that it handles, and nothing can handle this one.
+        [1] if call.arguments.iter().any(is_kill) => Ok(()),
         [1] => call.ask(Request::Run {
             arguments: vec!["pkill".into(), "1".into()],
             exits: false,

@@ -415,7 +415,7 @@ pub(super) fn df(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
         let share = format!("{:.0}%", used as f64 * 100.0 / capacity as f64);
         line([
             &mount.device(disk),
-            disk.format,
+            mount.format(disk),
             &size,
             &used_text,
             &free,
@@ -466,7 +466,8 @@ pub(super) fn mount(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
         let (device, options) = (mount.device(disk), mount.all_options());
         call.print(format!(
             "{device} on {} type {} ({options})",
-            mount.target, disk.format
+            mount.target,
+            mount.format(disk)
         ));
     }
     Ok(())

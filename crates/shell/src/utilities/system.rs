@@ -24,6 +24,11 @@ fn shell_environment(
     if environment.get("HOSTNAME").is_none() {
         environment.set("HOSTNAME", &read_hostname(files));
     }
+    if shell == "bash" {
+        let uid = environment.user.uid.to_string();
+        environment.set("UID", &uid);
+        environment.set("EUID", &uid);
+    }
     // Its `echo` always decodes escapes.
     let is_dash = shell == "sh" && files.stat("/bin/dash").is_ok();
     let state = environment.shell_mut();
@@ -211,7 +216,7 @@ pub(super) fn su(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
         });
     }
     environment.user = user;
-    environment.export("HOME", &home);
+    environment.log_in(name, &home, "/bin/sh");
     let script = options.value('c').into_iter().flat_map(|it| ["-c", it]);
     call.spawn(
         environment,

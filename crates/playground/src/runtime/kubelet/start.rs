@@ -259,8 +259,9 @@ fn process_group(spec: &Value, config: &ContainerConfig, command: &[String]) -> 
 
     let mut group = ProcessGroup::new(&words, config.environment.clone());
     group.has_entry_point = has_entry_point;
-    let has_stdin = spec["stdin"] == true;
-    group.input().is_closed = !has_stdin;
-    group.input().is_terminal = has_stdin && spec["tty"] == true;
+    // A terminal stays open even if nobody can type at it.
+    let has_tty = spec["tty"] == true;
+    group.input().is_terminal = has_tty;
+    group.input().is_closed = !has_tty && spec["stdin"] != true;
     group
 }

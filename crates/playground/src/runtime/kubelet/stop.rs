@@ -47,8 +47,9 @@ impl PodSync<'_> {
         if !self.is_in_hook(index) {
             self.stop_server(index);
         }
+        let deadline = to_unix(self.object.deletion_deadline());
         if let Some(process) = self.runtime.process_mut(id) {
-            process.group.terminate();
+            process.group.terminate(Some(deadline));
         }
     }
 

@@ -179,11 +179,11 @@ fn find_export(
     let reason = match address.split_once(':') {
         None => "remote share not in 'host:dir' format",
         Some(("", _)) => "Failed to resolve server : Name or service not known",
-        Some((server, _)) if !host.runtime.has_server(server) => "Connection timed out",
+        Some((server, _)) if !host.runtime.has_server(host.world, server) => "Connection timed out",
         Some((server, path)) => {
             return host
                 .runtime
-                .export(&format!("{server}:"), &normalize(path), host.world.now())
+                .export(host.world, &format!("{server}:"), &normalize(path))
                 .map_err(MountCommandError::Nfs);
         }
     };

@@ -10,9 +10,8 @@
 use super::mount::{FAILURE, destination, fail};
 use super::unsupported;
 use crate::runtime::mounts::is_within;
-use crate::runtime::storage::NFS;
 use crate::runtime::{Host, Runtime};
-use tsunagu_shell::{Call, Mount, Result, System};
+use tsunagu_shell::{Call, Mount, NFS, Result, System};
 
 /// The exit code of `umount.nfs4` for a mount that is in use.
 const NFS_BUSY: u8 = 16;
@@ -47,7 +46,7 @@ pub(super) fn run(host: &mut Host<'_>, call: &mut Call<'_>) -> Result {
     };
     if is_busy && !options.has('l') {
         return match host.runtime.disks.get(&tree.root.disk) {
-            Some(disk) if disk.format != NFS => refuse(call, path, "target is busy"),
+            Some(disk) if tree.root.format(disk) != NFS => refuse(call, path, "target is busy"),
             _ => fail(
                 call,
                 NFS_BUSY,

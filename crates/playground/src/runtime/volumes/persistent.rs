@@ -12,11 +12,11 @@ use crate::json::JsonExt;
 use crate::objects::volume::csi_source;
 use crate::objects::{ContainerExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt};
 use crate::runtime::Source;
-use crate::runtime::storage::{BLOCK_DEVICE, NFS};
+use crate::runtime::storage::BLOCK_DEVICE;
 use crate::store::{Key, Kind, Object};
 use serde_json::Value;
 use tsunagu_model::names::Name;
-use tsunagu_shell::{Disk, Mount};
+use tsunagu_shell::{Disk, Mount, NFS};
 
 impl<'a> Mounter<'a> {
     pub(super) fn mount_nfs(&mut self, volume: &Value) -> Result<MountedVolume, MountError> {
@@ -115,7 +115,7 @@ impl<'a> Mounter<'a> {
     fn csi_disk(&self, persistent: &Object, mount: &Mount) -> Option<&Disk> {
         csi_source(persistent.spec())?;
         let disk = self.runtime.disks.get(&mount.disk);
-        disk.filter(|disk| disk.format != NFS)
+        disk.filter(|disk| mount.format(disk) != NFS)
     }
 
     /// Returns where the node has a PV. Here, that is the same for every kind.
@@ -148,7 +148,7 @@ impl<'a> Mounter<'a> {
     /// `server` ends with a colon.
     fn open_export(&mut self, spec: &Value, server: &str, path: &str) -> Result<Mount, MountError> {
         check_nfs(self.store, spec, server.trim_end_matches(':'))
-            .and_then(|()| self.runtime.export(server, path, self.world.now()))
+            .and_then(|()| self.runtime.export(self.world, server, path))
             .map_err(|reason| {
                 let output = format!("mount.nfs: {reason}");
                 let message = |target: String| {
