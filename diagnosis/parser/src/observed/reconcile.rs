@@ -325,6 +325,9 @@ fn remove_stale_events(observed: &mut ObservedState) {
 
     let is_stale = observed.events.iter().zip(&subjects).map(|(event, meta)| {
         let Some(meta) = meta else { return false };
+        if has_earlier_uid(event, meta) {
+            return true;
+        }
         let lifetime = lifetimes.get(&(event.kind, &meta.namespace, &meta.name));
         // `kubectl describe` lists the events of the current object only, so an event from other
         // output that is older than all of those belongs to an earlier object.
@@ -344,6 +347,16 @@ fn remove_stale_events(observed: &mut ObservedState) {
     });
     let mut is_stale = is_stale.collect::<Vec<_>>().into_iter();
     observed.events.retain(|_| is_stale.next() == Some(false));
+}
+
+/// Returns whether its UID shows an event to be about an earlier object with the same name, which
+/// its age cannot if the object was recreated within seconds. A later event with another UID may be
+/// about a successor, or about the static pod that a mirror pod stands for.
+fn has_earlier_uid(event: &Event, object: &Meta) -> bool {
+    let is_other = |uid: &String| !event.uid.is_empty() && event.uid != *uid;
+    let times = (event.last_seen.timestamp).zip(object.creation_timestamp.timestamp);
+    object.uid.as_ref().is_some_and(is_other)
+        && times.is_some_and(|(last_seen, created)| last_seen <= created)
 }
 
 /// Adds a margin of one eighth plus five seconds to an age, because kubectl rounds ages down.

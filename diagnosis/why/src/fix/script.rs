@@ -272,7 +272,7 @@ impl<'a> Script<'a> {
             },
             Action::RestoreClaimRef(volume) => {
                 let claim = volume.claim.find(&self.input.claims);
-                let uid = claim.and_then(|it| safe_name(it.uid.as_deref()?));
+                let uid = claim.and_then(|it| safe_name(it.meta.uid.as_deref()?));
                 if uid.is_none() {
                     before.push(self.look_up("PVC_UID", &objects()?, ".metadata.uid"));
                 }

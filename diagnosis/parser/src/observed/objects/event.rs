@@ -17,6 +17,8 @@ pub struct Event {
     pub namespace: String,
     /// The name of the involved object, or empty if it is unknown.
     pub name: String,
+    /// The UID of the involved object, or empty if it is unknown.
+    pub uid: String,
     /// The event's reason, such as `FailedMount`.
     pub reason: String,
     /// The parsed message.

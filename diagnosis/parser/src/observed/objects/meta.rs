@@ -10,6 +10,8 @@ pub struct Meta {
     pub namespace: String,
     /// The name. Empty if the input describes the object without naming it.
     pub name: String,
+    /// The UID, if the input has the manifest.
+    pub uid: Option<String>,
     /// The line on which the object first appears.
     pub line: u32,
     /// When the object was created.

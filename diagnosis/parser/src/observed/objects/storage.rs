@@ -13,8 +13,6 @@ use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 objects! {
     /// A PersistentVolumeClaim.
     Claim: Pvc {
-        /// Its `metadata.uid`.
-        uid: Option<String>,
         /// Pending, Bound, Lost or Terminating.
         status: Option<Fact<ClaimStatus>>,
         /// The name of its PV, or an empty string if it has none.
@@ -131,6 +129,17 @@ impl Claim {
     /// Returns whether its deletion has been requested.
     pub fn is_terminating(&self) -> bool {
         self.meta.deletion_requested_at.is_some() || self.status.is(ClaimStatus::Terminating)
+    }
+
+    /// Returns whether it selects its PV by label.
+    pub fn has_selector(&self) -> bool {
+        self.selector.value().is_some_and(|it| !it.is_empty())
+    }
+
+    /// Returns whether its manifest has a snapshot or another source for the data of its volume.
+    pub fn has_data_source(&self) -> bool {
+        let mut fields = self.meta.unmodeled.iter();
+        fields.any(|path| path.starts_with("spec.dataSource"))
     }
 
     /// Whether a Job owns it, so that it is garbage-collected with that Job.

@@ -46,6 +46,7 @@ pub(super) fn add_event(manifest: &YamlNode<'_>, observed: &mut ObservedState) {
         object_field("name"),
         (line, line),
     );
+    event.uid = object_field("uid").into();
     event.reason = manifest.text_at(&["reason"]).unwrap_or_default().into();
     event.message = Message::from_event(
         &event.reason,

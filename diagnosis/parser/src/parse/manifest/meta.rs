@@ -11,6 +11,7 @@ pub(super) fn read_meta(object: &YamlNode<'_>, meta: &mut Meta) {
             .update(ObservedTime::from_timestamp(Some(created_at)));
         meta.has_manifest = true;
     }
+    meta.uid = object.text_at(&["metadata", "uid"]).map(Into::into);
     meta.deletion_requested_at = deletion_request(object);
     let owners = owner_references(object).iter().filter_map(parse_owner);
     meta.owners = owners.map(|owner| owner.value).collect();

@@ -14,7 +14,6 @@ use tsunagu_model::volume::VolumeBindingMode;
 /// Reads a PVC or a PVC template.
 pub(super) fn read_claim(manifest: &YamlNode<'_>, claim: &mut Claim) {
     read_meta(manifest, &mut claim.meta);
-    claim.uid = manifest.text_at(&["metadata", "uid"]).map(Into::into);
     claim.meta.unmodeled = unmodeled_fields(Kind::Pvc, manifest);
     // A PVC is garbage-collected only once all its owners are gone, so record the longest-lived
     // owner. Pods and Jobs are the only owners that an eviction can delete.

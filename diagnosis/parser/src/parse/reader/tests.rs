@@ -254,3 +254,20 @@ status: {phase: Active}
     assert!(old.is_terminating() && old.labels.is_none());
     assert!(!shop.is_terminating() && shop.label("team") == Some("a"));
 }
+
+#[test]
+fn an_event_of_an_earlier_object_is_dropped_even_within_the_same_second() {
+    let is_kept = |uid: &str, second: u32| {
+        let state = read(&format!(
+            "apiVersion: v1\nkind: PersistentVolumeClaim\n\
+             metadata: {{name: data, uid: new, creationTimestamp: '2026-01-01T00:00:10Z'}}\n---\n\
+             apiVersion: v1\nkind: Event\nreason: Provisioning\n\
+             involvedObject: {{kind: PersistentVolumeClaim, name: data, uid: {uid}}}\n\
+             lastTimestamp: '2026-01-01T00:00:{second}Z'\n"
+        ));
+        !state.events.is_empty()
+    };
+    assert!(!is_kept("old", 10));
+    assert!(is_kept("new", 10));
+    assert!(is_kept("newer", 11));
+}
