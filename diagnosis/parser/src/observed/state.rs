@@ -86,6 +86,8 @@ pub struct ObservedState {
     pub forbidden: Vec<Kind>,
     /// Whether a YAML or JSON document is truncated, malformed or too large to be read completely.
     pub has_incomplete_document: bool,
+    /// Whether a row of a table is among the [`Self::unparsed_lines`].
+    pub has_unreadable_row: bool,
     /// The events, in input order.
     pub events: Vec<Event>,
     /// The kinds for which the input has a complete list. An object that is not in such a list does

@@ -137,6 +137,8 @@ struct Reader<'t> {
     observed: ObservedState,
     /// The numbers of the lines that were not recognized.
     unparsed: Vec<u32>,
+    /// The numbers of the lines in `lines` that a table rejected, but that resemble its rows.
+    rejected_rows: Vec<u32>,
     loader: Loader,
 }
 
@@ -165,6 +167,9 @@ impl<'t> Reader<'t> {
             .iter()
             .filter_map(|number| lines.get(number.checked_sub(lines.first()?.number)? as usize))
             .any(document::is_document_fragment);
+        self.observed.has_unreadable_row |= self.unparsed[first_unparsed..]
+            .iter()
+            .any(|number| self.rejected_rows.binary_search(number).is_ok());
         Reader {
             namespace: self.namespace,
             requested_kinds: self.requested_kinds,
@@ -354,6 +359,7 @@ impl<'t> Reader<'t> {
         let mut kinds: BTreeMap<Kind, RowSummary> = BTreeMap::new();
         let mut names = HashSet::new();
         let mut last_row = None;
+        let rejected_count = self.rejected_rows.len();
         while let Some(line) = self.lines.get(self.position)
             && !line.text.is_empty()
             && !is_shell_command(&line.text)
@@ -392,7 +398,17 @@ impl<'t> Reader<'t> {
                     }
                     continue;
                 }
-                Row::Unrecognized => break,
+                Row::Damaged => {
+                    self.rejected_rows.push(line.number);
+                    self.unparsed.push(line.number);
+                }
+                // Another parser may yet recognize the line.
+                Row::Unrecognized => {
+                    if header.resembles_row(text) && event::parse_row(text, line.number).is_none() {
+                        self.rejected_rows.push(line.number);
+                    }
+                    break;
+                }
             }
             self.position += 1;
         }
@@ -404,11 +420,12 @@ impl<'t> Reader<'t> {
             .lines
             .get(self.position)
             .is_some_and(|line| line.text.contains("...") || line.text.contains('…'));
+        let lacks_rows = is_elided || self.rejected_rows.len() > rejected_count;
         for (kind, rows) in kinds {
             // A single row may be the result of a request by name.
             let is_list =
                 rows.count > 1 || rows.has_kind_prefix || self.requested_kinds.contains(&kind);
-            if is_list && !is_elided && !self.filtered {
+            if is_list && !lacks_rows && !self.filtered {
                 self.record_complete_table(kind, &names);
             }
         }

@@ -4,8 +4,8 @@ use super::event;
 use super::field::{strip_none, update};
 use crate::message::Message;
 use crate::observed::{
-    Event, Fact, Kind, Object, ObservedState, ObservedTime, Snapshot, Table, TextFact, Workload,
-    fact, parsed,
+    ClaimStatus, Event, Fact, Kind, Object, ObservedState, ObservedTime, Snapshot, Table, TextFact,
+    VolumeStatus, Workload, fact, parsed,
 };
 use crate::syntax::time::parse_age;
 
@@ -95,8 +95,7 @@ impl Header {
             // Empty cells have disappeared, so drop optional columns until the rest line up.
             let mut names: Vec<&str> = self.columns.iter().map(|(_, name)| name.as_str()).collect();
             for &optional in OPTIONAL_COLUMNS {
-                let is_always_set = self.kind == Kind::Pv && optional == "CAPACITY";
-                if names.len() > cells.len() && !is_always_set {
+                if names.len() > cells.len() && !self.is_always_set(optional) {
                     names.retain(|name| *name != optional);
                 }
             }
@@ -107,18 +106,46 @@ impl Header {
                 .collect();
         }
 
-        let mut next_column = 0;
+        self.align(cells)
+    }
+
+    /// Assigns the cells of a row with empty ones to their columns. Editing a cell shifts all that
+    /// follow, so each is measured from the cell before it.
+    fn align(&self, cells: Vec<(usize, String)>) -> Vec<(&str, String)> {
         let mut row = Vec::new();
+        let mut columns = &self.columns[..];
+        let mut shift = 0;
         for (offset, cell) in cells {
-            // A cell starts at its column, or close to it in a misaligned table.
-            let distance = |index: &usize| self.columns[*index].0.abs_diff(offset);
-            let Some(index) = (next_column..self.columns.len()).min_by_key(distance) else {
+            let shift_from = |index: usize| offset as isize - columns[index].0 as isize;
+            let required = columns.iter().position(|(_, it)| self.is_always_set(it));
+            let candidates = 0..required.map_or(columns.len(), |index| index + 1);
+            let Some(index) = candidates.min_by_key(|it| shift_from(*it).abs_diff(shift)) else {
                 break;
             };
-            row.push((self.columns[index].1.as_str(), cell));
-            next_column = index + 1;
+            shift = shift_from(index);
+            row.push((columns[index].1.as_str(), cell));
+            columns = &columns[index + 1..];
         }
         row
+    }
+
+    /// Returns whether every row has a cell in a column.
+    fn is_always_set(&self, column: &str) -> bool {
+        match column {
+            "CAPACITY" | "ACCESSMODES" | "RECLAIMPOLICY" => self.kind == Kind::Pv,
+            "STATUS" => matches!(self.kind, Kind::Pod | Kind::Pvc | Kind::Pv | Kind::Node),
+            _ => false,
+        }
+    }
+
+    /// Returns whether a line that is not recognized may still be a row of this table.
+    pub(crate) fn resembles_row(&self, line: &str) -> bool {
+        let mut words = line.split_ascii_whitespace();
+        self.has("AGE") && self.kind != Kind::Other && words.any(|it| parse_age(it).is_some())
+    }
+
+    fn has(&self, column: &str) -> bool {
+        self.columns.iter().any(|(_, name)| name == column)
     }
 }
 
@@ -202,6 +229,8 @@ pub(crate) enum Row {
     Object(Kind, String),
     /// The row is an event.
     Event(Box<Event>),
+    /// An object was recorded, but the row does not show a valid status for it.
+    Damaged,
     /// The line is not a row.
     Unrecognized,
 }
@@ -273,6 +302,9 @@ pub(crate) fn parse_row(
         return Row::Object(Kind::Other, name.into());
     }
     add_object(&cells, kind, namespace, name, observed);
+    if cells.lacks_status(kind) {
+        return Row::Damaged;
+    }
     Row::Object(kind, name.into())
 }
 
@@ -297,10 +329,23 @@ impl Cells<'_> {
 
     /// Like [`Self::fact`], but an empty cell is an empty string too if the table has the column.
     fn fact_or_empty(&self, column: &str) -> TextFact {
-        if self.header.columns.iter().any(|(_, name)| name == column) {
+        if self.header.has(column) {
             self.fact(column).or_else(|| fact("", self.line))
         } else {
             None
+        }
+    }
+
+    /// Returns whether the STATUS cell is missing, or holds no status of a PVC or PV. The statuses
+    /// of a pod are not a closed set.
+    fn lacks_status(&self, kind: Kind) -> bool {
+        match (self.get("STATUS"), kind) {
+            (None, _) => self.header.has("STATUS") && self.header.is_always_set("STATUS"),
+            (Some(status), Kind::Pvc) => matches!(status.into(), ClaimStatus::Other(_)),
+            (Some(status), Kind::Pv) => {
+                status != "Pending" && matches!(status.into(), VolumeStatus::Other(_))
+            }
+            _ => false,
         }
     }
 

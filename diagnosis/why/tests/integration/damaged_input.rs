@@ -1,6 +1,8 @@
 //! Tests with inputs that are truncated, concatenated, shuffled or not text at all.
 
-use crate::support::{Grade, Input, all_cases, case, cases, grade, is_full_run};
+use crate::support::{
+    Grade, Input, all_cases, assert_contains, case, cases, diagnose, grade, is_full_run, report,
+};
 use std::collections::BTreeMap;
 use tsunagu_i18n::Lang;
 use tsunagu_parser::read;
@@ -245,5 +247,24 @@ fn inconsistent_states_can_be_diagnosed() {
                 "the reserved name of an unnamed object leaked: {output}"
             );
         }
+    }
+}
+
+#[test]
+fn a_table_row_is_either_read_or_keeps_the_answer_from_being_healthy() {
+    let paste = case("field/Y14").text();
+    assert_eq!(diagnose(&paste).object, "pv/log-pv01");
+    let healthy = paste.replace("Terminating", "Bound");
+    assert_eq!(diagnose(&healthy).resolution, Resolution::Healthy);
+
+    for (intact, damaged) in [
+        ("Terminating", "Terminat..."),
+        ("log-pv01   10Gi", "<REDACTED>   10Gi"),
+        ("log-pv01   10Gi          RWX", "log-pv01 10Gi RWX"),
+    ] {
+        let answer = report(&paste.replace(intact, damaged));
+        assert_eq!(answer.unparsed_lines, [(3, 3)], "{damaged}");
+        assert_contains(&answer.items[0].outlook, "could not be read");
+        assert_eq!(answer.items[0].resolution, Resolution::Unknown);
     }
 }
