@@ -39,6 +39,11 @@ pub enum Action {
     ChangePodTemplate,
     /// Deletes the PVC, and creates it again for a new volume. It has no command.
     RecreatePvc,
+    /// Creates a PVC or PV for a new, empty volume. It has no command.
+    CreateVolume,
+    /// Gives the PVC the data of a snapshot or an existing PV, if necessary by creating it again. It
+    /// has no command.
+    RestorePvc,
     /// Deletes the PV and its PVC, and creates them again for the same storage. It has no command.
     RecreatePv,
 }
@@ -75,7 +80,9 @@ impl Action {
             ExpandPvc => {
                 r#"kubectl patch pvc PVC_NAME -n NAMESPACE -p '{"spec":{"resources":{"requests":{"storage":"SIZE"}}}}'"#
             }
-            StopPods | ChangePodTemplate | RecreatePvc | RecreatePv => return None,
+            StopPods | ChangePodTemplate | RecreatePvc | CreateVolume | RestorePvc | RecreatePv => {
+                return None;
+            }
         })
     }
 }

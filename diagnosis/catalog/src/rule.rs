@@ -87,17 +87,24 @@ impl Rule {
         self.parent.as_ref().unwrap_or(&self.id)
     }
 
-    /// Returns the steps of the fix, in order.
+    /// Returns the steps of the fix and of its alternatives, in order.
     pub fn steps(&self) -> impl Iterator<Item = &Step> {
         [&self.fix].into_iter().chain(&self.then)
     }
 
-    /// Returns the actions of the fix, with or without a command, in order.
-    pub fn actions(&self) -> impl Iterator<Item = Action> {
-        (self
-            .steps()
-            .flat_map(|step| step.action.iter().chain(&step.by_hand)))
-        .copied()
+    /// Returns the steps of the fix, and then those of each alternative.
+    #[must_use]
+    pub fn fixes(&self) -> Vec<Vec<&Step>> {
+        let steps = Vec::from_iter(self.steps());
+        let fixes = steps.chunk_by(|_, next| !next.alternative);
+        fixes.map(<[_]>::to_vec).collect()
+    }
+
+    /// Returns the [`Rule::risk`], if it is about this one of the rule's steps.
+    #[must_use]
+    pub fn risk_of(&self, step: &Step) -> Option<&Text> {
+        let is_default = std::ptr::eq(step, &self.fix) && !self.steps().any(|it| it.risky);
+        self.risk.as_ref().filter(|_| step.risky || is_default)
     }
 
     /// Returns whether `other` loses to this rule if both match.
@@ -213,7 +220,10 @@ pub struct Step {
     pub en: String,
     /// The Japanese instruction.
     pub ja: String,
-    /// Whether [`Rule::risk`] is about this step rather than the first.
+    /// Whether this step starts another fix, which takes the place of all earlier steps.
+    #[serde(default)]
+    pub alternative: bool,
+    /// Whether [`Rule::risk`] is about this step. If no step is marked, it is about the first.
     #[serde(default)]
     pub risky: bool,
     /// One command for a POSIX shell, which stops no pod and changes no PVC or PV.
@@ -234,6 +244,11 @@ impl Step {
         self.command
             .as_deref()
             .or(self.action.and_then(Action::command))
+    }
+
+    /// Returns the actions of the step, with or without a command.
+    pub fn actions(&self) -> impl Iterator<Item = Action> {
+        self.action.iter().chain(&self.by_hand).copied()
     }
 }
 

@@ -241,6 +241,14 @@ fn validation_reports_the_file_and_the_problem() {
         ),
         (|rule| rule.fix.ja = "変更する。".into(), "polite form"),
         (
+            |rule| rule.then.push_mut(rule.fix.clone()).en = "Move it instead.".into(),
+            "alternative: true",
+        ),
+        (
+            |rule| rule.fix.en = "Use a new PVC.".into(),
+            "by_hand: [create-volume]",
+        ),
+        (
             |rule| rule.fix.command = Some("wipefs -a DEVICE".into()),
             "must not suggest",
         ),

@@ -251,7 +251,7 @@ fn check_text(rule: &Rule) -> Result<(), String> {
 
 /// The phrases with which an instruction asks for an action, and the actions that cover each. The
 /// first is the usual one. A phrase counts only if a word ends where it does.
-const ACTION_PHRASES: [(&str, &[Action]); 6] = {
+const ACTION_PHRASES: [(&str, &[Action]); 7] = {
     use Action::*;
     [
         (
@@ -267,7 +267,14 @@ const ACTION_PHRASES: [(&str, &[Action]); 6] = {
             &[DrainNode],
         ),
         ("delete the pvc", &[RecreatePvc, RecreatePv]),
-        ("recreate the pvc|recreate the pending pvc", &[RecreatePvc]),
+        (
+            "recreate the pvc|recreate the pending pvc",
+            &[RecreatePvc, RestorePvc],
+        ),
+        (
+            "create a pvc|create a new pvc|use a new pvc|on a new pvc",
+            &[CreateVolume, RecreatePvc, RestorePvc, RecreatePv],
+        ),
         ("recreate the pv|replace the pv", &[RecreatePv]),
     ]
 };
@@ -287,26 +294,41 @@ fn check_fix(rule: &Rule) -> Result<(), String> {
     for command in DESTRUCTIVE {
         ensure!(!fix.contains(command), "`fix` must not suggest {command}");
     }
-    let mut after_stop = rule
-        .actions()
-        .skip_while(|it| *it != Action::StopWorkload)
-        .peekable();
-    ensure!(
-        after_stop.peek().is_none() || after_stop.any(|it| it == Action::StartWorkload),
-        "`fix` stops a workload, so a later step needs the action start-workload"
-    );
-    let commands = Vec::from_iter(rule.steps().filter_map(Step::command));
-    let is_repeated = |(index, command): (usize, &&str)| commands[..index].contains(command);
-    ensure!(
-        !commands.iter().enumerate().any(is_repeated),
-        "`fix` has the same command twice"
-    );
+    for steps in rule.fixes() {
+        check_sequence(&steps)?;
+    }
     let mut words = fix.split(|c: char| !c.is_ascii_alphabetic());
     let risky = words.find(|word| RISKY.iter().any(|stem| word.starts_with(stem)));
     match (risky, &rule.risk) {
         (Some(word), None) => Err(format!("`fix` says \"{word}\", so the rule needs a `risk`")),
         _ => Ok(()),
     }
+}
+
+/// Checks the steps of one fix, which the reader does one after the other.
+fn check_sequence(steps: &[&Step]) -> Result<(), String> {
+    let actions = steps.iter().flat_map(|step| step.actions());
+    let mut after_stop = actions
+        .skip_while(|it| *it != Action::StopWorkload)
+        .peekable();
+    ensure!(
+        after_stop.peek().is_none() || after_stop.any(|it| it == Action::StartWorkload),
+        "`fix` stops a workload, so a later step needs the action start-workload"
+    );
+    let commands = Vec::from_iter(steps.iter().filter_map(|step| step.command()));
+    let is_repeated = |(index, command): (usize, &&str)| commands[..index].contains(command);
+    ensure!(
+        !commands.iter().enumerate().any(is_repeated),
+        "`fix` has the same command twice"
+    );
+    for step in &steps[1..] {
+        let opening = step.en.split(". ").next().unwrap_or_default();
+        ensure!(
+            !opening.contains("instead") && !opening.starts_with("Alternatively"),
+            "this step replaces the earlier ones, so it needs `alternative: true`: {opening}"
+        );
+    }
+    Ok(())
 }
 
 fn check_step(step: &Step) -> Result<(), String> {
@@ -320,11 +342,10 @@ fn check_step(step: &Step) -> Result<(), String> {
             let mut rests = text.split(phrase).skip(1);
             rests.any(|rest| !rest.starts_with(|c: char| c.is_ascii_alphabetic() || c == '\''))
         };
-        let mut declared = step.action.iter().chain(&step.by_hand);
         if let Some(phrase) = phrases.split('|').find(says) {
             let name: &str = actions[0].into();
             ensure!(
-                declared.any(|action| actions.contains(action)),
+                step.actions().any(|action| actions.contains(&action)),
                 "a step that says \"{phrase}\" needs an `action`, or `by_hand: [{name}]`"
             );
         }

@@ -31,6 +31,8 @@ struct Entry {
     explanation: &'static str,
     confirm: LocalizedConfirmation,
     fix: LocalizedFix,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    alternatives: Vec<LocalizedFix>,
     causes: Vec<Entry>,
     examples: &'static [String],
     lesson: Option<&'static str>,
@@ -40,6 +42,7 @@ struct Entry {
 impl Entry {
     fn new(rule: &'static Rule, lang: Lang) -> Entry {
         let driver = catalog().driver(&rule.driver);
+        let mut fixes = LocalizedFix::of_rule(rule, lang);
         Entry {
             rule: &rule.id,
             title: &rule.title,
@@ -54,7 +57,8 @@ impl Entry {
                 command: rule.confirm.command.clone(),
                 instruction: rule.confirm.instruction(lang).to_owned(),
             },
-            fix: LocalizedFix::of_rule(rule, lang),
+            fix: fixes.remove(0),
+            alternatives: fixes,
             causes: Vec::from_iter(catalog().causes(rule).map(|cause| Entry::new(cause, lang))),
             examples: &rule.examples,
             lesson: rule.lesson.as_deref(),
@@ -122,6 +126,13 @@ fn unknown_rule(id: &str) -> InputError {
     InputError::new(id, format!("no such rule; {hint}"))
 }
 
+fn unindented_fix(fix: &LocalizedFix, lang: Lang) -> String {
+    let mut text = String::new();
+    render_fix(&mut text, fix, lang);
+    let lines = text.lines().map(|it| it.strip_prefix("  ").unwrap_or(it));
+    Vec::from_iter(lines).join("\n")
+}
+
 fn render_entry(entry: &Entry, lang: Lang) -> String {
     let Entry {
         rule,
@@ -153,13 +164,13 @@ fn render_entry(entry: &Entry, lang: Lang) -> String {
     } = &entry.confirm;
     let confirm = format!("{instruction}\n  {VERBATIM}{command}{VERBATIM:#}");
     section(why::Label::Confirm.text(lang), &confirm);
-    let mut fix = String::new();
-    render_fix(&mut fix, &entry.fix, lang);
-    let fix = Vec::from_iter(
-        fix.lines()
-            .map(|line| line.strip_prefix("  ").unwrap_or(line)),
-    );
-    section(Label::Fix.text(lang), &fix.join("\n"));
+    section(Label::Fix.text(lang), &unindented_fix(&entry.fix, lang));
+    for fix in &entry.alternatives {
+        section(
+            why::Label::Alternative.text(lang),
+            &unindented_fix(fix, lang),
+        );
+    }
     if !entry.causes.is_empty() {
         let line =
             |Entry { rule, summary, .. }: &Entry| format!("- {summary}  {DIM}[{rule}]{DIM:#}\n");

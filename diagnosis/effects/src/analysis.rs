@@ -51,8 +51,6 @@ pub(crate) struct Analysis<'a, 's> {
     pub(crate) unblocked: Vec<&'s Pod>,
     /// The StorageClasses of [`Change::Provision`].
     pub(crate) classes: Vec<String>,
-    /// Whether a change creates a PV, or has one provisioned.
-    pub(crate) creates_volume: bool,
     /// The objects of [`Change::AssumePending`].
     pub(crate) pending: BTreeSet<ObjectRef>,
     /// The keys of the PVs that a change has set to Retain.
@@ -85,7 +83,6 @@ impl<'a, 's> Analysis<'a, 's> {
             deleted_namespaces: BTreeSet::new(),
             unblocked: Vec::new(),
             classes: Vec::new(),
-            creates_volume: false,
             pending: BTreeSet::new(),
             retained: BTreeSet::new(),
             reserved: BTreeMap::new(),
@@ -100,7 +97,8 @@ impl<'a, 's> Analysis<'a, 's> {
     }
 
     pub(crate) fn apply(&mut self, change: &Change) {
-        self.creates_volume |= matches!(change, Change::Provision(_) | Change::CreateVolume);
+        self.effects.creates_volume |=
+            matches!(change, Change::Provision(_) | Change::CreateVolume);
         match change {
             Change::AssumePending(object) => drop(self.pending.insert(object.clone())),
             Change::Unblock(object) => self.unblock(object),

@@ -79,7 +79,7 @@ pub enum Change {
     CreateClaim {
         /// The PVC.
         claim: ObjectRef,
-        /// Whether its spec is written to match a PV that is reserved for it.
+        /// Whether its spec is written to get existing data, as from a PV that is reserved for it.
         matches_volume: bool,
     },
     /// Some PVC requests a new volume from the StorageClass with this name.
@@ -122,6 +122,8 @@ pub struct Effects<'s> {
     pub losses: Vec<Loss>,
     /// The PVCs that are gone or unbound afterwards, and that a pod or a pod template needs.
     pub bindings: Vec<Binding<'s>>,
+    /// Whether a change creates a PV, or has one provisioned.
+    pub(crate) creates_volume: bool,
     /// The PVs that lose their PVC but are retained, with nothing reserved.
     pub released: Vec<VolumeRef>,
     /// The PVCs that stay Terminating because a pod uses them, or may.
@@ -174,6 +176,8 @@ pub struct Binding<'s> {
     pub after: Destination,
     /// Whether only its name suggests that a StatefulSet creates it again.
     pub is_template_assumed: bool,
+    /// Whether it gets a new volume that no snapshot or other source fills.
+    pub(crate) is_empty: bool,
     /// If it gets a new volume, the Released PVs that may have its data from an installation under
     /// another name or in another namespace.
     pub predecessors: Vec<&'s Volume>,

@@ -212,6 +212,23 @@ impl Effects<'_> {
         )
     }
 
+    /// Says that the volume that a change creates is empty, unless the description of a loss or of
+    /// an unused volume does.
+    #[must_use]
+    pub fn describe_new_volume(&self) -> Option<Text> {
+        // The input may not show the PVC that the volume is for.
+        let is_empty = self.bindings.is_empty() || self.bindings.iter().any(|it| it.is_empty);
+        let says_empty = |loss: &Loss| {
+            loss.kind == LossKind::Stranded
+                && loss.cause != LossCause::TerminatingVolume
+                && !loss.has_other_volume
+        };
+        let is_described = self.persistent_losses().any(says_empty)
+            || self.bindings.iter().any(|it| !it.unused_volumes.is_empty());
+        (self.creates_volume && is_empty && !is_described)
+            .then(|| localized!("新しいボリュームは空です。", "A new volume starts empty."))
+    }
+
     /// Describes each of the [`Effects::shared_disks`].
     #[must_use]
     pub fn describe_shared_disks(&self) -> Vec<Text> {

@@ -304,6 +304,7 @@ impl<'s> Analysis<'_, 's> {
                 volume: volume.clone(),
                 is_ephemeral: claim.is_some_and(|claim| claim.is_ephemeral),
                 has_other_volume: cause == LossCause::Unmounted
+                    || claim.is_some_and(|it| it.creation == Some(Creation::MatchingVolume))
                     || (self.reserved.get(&volume.claim)).is_some_and(|it| *it != volume.name),
                 same_disk_as: None,
                 is_policy_assumed: observed.is_none_or(|volume| volume.reclaim.is_none()),
@@ -493,19 +494,20 @@ impl<'s> Analysis<'_, 's> {
             (state.observed.and_then(|claim| non_empty(&claim.volume))).filter(|_| exists);
         let after = match requested.or(reserved.filter(can_bind).map(String::as_str)) {
             _ if !exists && !is_created => Destination::Missing,
+            _ if exists && state.observed.is_some_and(|it| self.awaits_new_volume(it)) => {
+                Destination::Empty
+            }
             Some(name) => Destination::Volume(name.into()),
             None => Destination::Empty,
         };
         let pending = (state.observed).filter(|_| after == Destination::Empty && !is_removed);
+        let has_no_source = state.creation != Some(Creation::MatchingVolume)
+            && !state.observed.is_some_and(Claim::has_data_source);
+        let is_empty = after == Destination::Empty && has_no_source;
         let unbound = state.observed.filter(|claim| {
-            after == Destination::Empty
-                && self.index.volume_of(claim).is_none()
-                && state.volume.is_none()
-                && state.creation != Some(Creation::MatchingVolume)
+            is_empty && self.index.volume_of(claim).is_none() && state.volume.is_none()
         });
-        // Left to itself, a PVC takes a PV that matches.
-        let unmatched =
-            unbound.filter(|it| self.creates_volume || self.index.exact_matches(it).is_empty());
+        let unmatched = unbound.filter(|it| !self.takes_static_volume(it));
         Some(Binding {
             claim: claim.clone(),
             unused_volumes: unmatched.map_or(Vec::new(), |it| self.index.closest_matches(it)),
@@ -513,8 +515,27 @@ impl<'s> Analysis<'_, 's> {
             before: state.volume.clone(),
             after,
             is_template_assumed,
+            is_empty,
             predecessors: Vec::from_iter(pending.iter().flat_map(|it| self.index.predecessors(it))),
         })
+    }
+
+    /// Returns whether an unbound PVC binds to a PV that matches it. Left to itself it does, unless
+    /// it names another PV or has already been passed to a provisioner.
+    fn takes_static_volume(&self, claim: &Claim) -> bool {
+        !self.effects.creates_volume
+            && non_empty(&claim.volume).is_none()
+            && claim.provisioner.is_none()
+            && !self.index.exact_matches(claim).is_empty()
+    }
+
+    /// Returns whether a Pending PVC names a PV that does not exist, so that it can bind only to a
+    /// new one.
+    fn awaits_new_volume(&self, claim: &Claim) -> bool {
+        let is_missing = |name| self.input.would_list(Kind::Pv, name);
+        claim.status.is(ClaimStatus::Pending)
+            && self.index.volume_of(claim).is_none()
+            && non_empty(&claim.volume).is_some_and(is_missing)
     }
 
     /// Returns a pod that uses a PVC and stays, or is replaced.

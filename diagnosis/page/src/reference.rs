@@ -162,12 +162,15 @@ mod tests {
             let Some(rule) = page.rule else { continue };
             let html = render(html! { <ReferencePage ..page /> });
             let rules = Vec::from_iter(catalog().causes(rule).chain([rule]));
-            let fixes = rules.iter().map(|it| LocalizedFix::of_rule(it, page.lang));
-            let risks = fixes.map(|fix| fix.risks().count());
+            let fixes = rules
+                .iter()
+                .flat_map(|it| LocalizedFix::of_rule(it, page.lang));
+            let fixes = Vec::from_iter(fixes);
+            let risks = fixes.iter().map(|fix| fix.risks().count());
             let shown = html.matches(r#"class="risk""#).count();
             assert_eq!(shown, risks.sum::<usize>(), "{}", rule.id);
             assert!(shown >= rules.iter().flat_map(|rule| &rule.risk).count());
-            assert_eq!(html.matches(r#"class="fix""#).count(), rules.len());
+            assert_eq!(html.matches(r#"class="fix""#).count(), fixes.len());
             if let Some(lesson) = &rule.lesson {
                 let url = site_url(&paths::lesson(lesson, page.lang));
                 assert!(html.contains(&url), "{}", rule.id);

@@ -21,7 +21,8 @@ pub(crate) use estimate::qualify_recovery;
 pub(crate) use safety::Fix;
 pub(crate) use simulation::Simulation;
 pub(crate) use volume::{
-    assign_volume, equal_candidates, reclaim, recreate_volumes, return_to_released,
+    assign_volume, equal_candidates, name_unused_volumes, reclaim, recreate_volumes,
+    return_to_released, unused_volumes,
 };
 
 use crate::diagnostic::action::Action;
@@ -69,9 +70,16 @@ pub(crate) fn check_diagnostics(
     diagnostics: Vec<Diagnostic>,
 ) -> Vec<CheckedDiagnostic> {
     let index = Index::new(observed);
-    let check = |diagnostic| CheckedDiagnostic {
-        fixes: check_all(&index, &diagnostic),
-        diagnostic,
+    let check = |mut diagnostic: Diagnostic| {
+        // A fix either gives an unbound PVC one of these PVs, or names them in a caution.
+        if diagnostic.fixes.is_empty() {
+            let unused = unused_volumes(&index, &diagnostic.subject());
+            diagnostic = name_unused_volumes(diagnostic, unused);
+        }
+        CheckedDiagnostic {
+            fixes: check_all(&index, &diagnostic),
+            diagnostic,
+        }
     };
     diagnostics.into_iter().map(check).collect()
 }
@@ -80,14 +88,8 @@ pub(crate) fn check_diagnostics(
 /// risk, the first one does only that.
 pub(crate) fn check_all(index: &Index<'_>, diagnostic: &Diagnostic) -> Vec<Fix> {
     let subject = diagnostic.subject();
-    let check = |plan: &Plan| {
-        let plan = match plan.rule {
-            Some(rule) => catalog::follow_rule(plan.clone(), rule, diagnostic, index),
-            None => plan.clone(),
-        };
-        Fix::check(index, &subject, plan)
-    };
-    let mut fixes = Vec::from_iter(diagnostic.fixes.iter().map(check));
+    let plans = expand_rules(index, diagnostic).into_iter();
+    let mut fixes = Vec::from_iter(plans.map(|plan| Fix::check(index, &subject, plan)));
     if diagnostic.resolution != Resolution::Healthy && fixes.first().is_none_or(Fix::loses_data) {
         let follow_up = localized!(
             "もう一度診断します。ここまでの手順でデータは保護されますが、復旧するとは限りません。",
@@ -97,6 +99,25 @@ pub(crate) fn check_all(index: &Index<'_>, diagnostic: &Diagnostic) -> Vec<Fix> 
         fixes.splice(..0, Fix::precautions(index, &subject, follow_up));
     }
     fixes
+}
+
+/// Returns the plans of a diagnostic, with the steps and the alternatives of its catalog rule.
+fn expand_rules(index: &Index<'_>, diagnostic: &Diagnostic) -> Vec<Plan> {
+    let mut plans = Vec::new();
+    for plan in diagnostic.fixes.iter().cloned() {
+        let (plan, alternatives) = match plan.rule {
+            Some(rule) => catalog::follow_rule(plan, rule, diagnostic, index),
+            None => (plan, Vec::new()),
+        };
+        // An alternative is in the short answer only along with the fix that it replaces.
+        let is_conditional = plans.is_empty();
+        plans.push(plan);
+        plans.extend(alternatives.into_iter().map(|plan| Plan {
+            is_conditional,
+            ..plan
+        }));
+    }
+    plans
 }
 
 /// Returns the fixes that resolve a problem or speed up its recovery, least harmful first.

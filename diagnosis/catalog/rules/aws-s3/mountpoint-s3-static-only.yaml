@@ -25,7 +25,7 @@ fix:
     it.
   ja: >-
     バケットの PV を作成し、storageClassName: "" と、その PV を指す volumeName を指定して PVC を作り直します。
-  by_hand: [recreate-pvc]
+  by_hand: [restore-pvc]
   yaml: |
     apiVersion: v1
     kind: PersistentVolume

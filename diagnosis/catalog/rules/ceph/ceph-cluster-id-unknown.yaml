@@ -39,6 +39,7 @@ then:
       In Rook, use a StorageClass whose clusterID is the CephCluster's namespace instead, and check
       that the CephCluster is Ready.
     ja: Rook では、代わりに clusterID が CephCluster の Namespace である StorageClass を使い、CephCluster が Ready であることを確認します。
+    alternative: true
 values:
   CLUSTER_ID: 'configuration for cluster ID "*"'
 risk:

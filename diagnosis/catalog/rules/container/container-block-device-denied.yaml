@@ -36,7 +36,7 @@ fix:
     crio.runtime, restart the runtime and recreate the pod. On k3s, set nonroot-devices to true
     instead. Alternatively, use a new PVC with volumeMode Filesystem.
   ja: containerd の CRI セクションまたは crio.runtime で device_ownership_from_security_context を true にし、ランタイムを再起動して Pod を再作成します。k3s では、代わりに nonroot-devices を true にします。volumeMode が Filesystem の新しい PVC を使う方法もあります。
-  by_hand: [stop-pods]
+  by_hand: [stop-pods, create-volume]
 risk:
   en: >-
     A mistake when you edit the container runtime's configuration makes the node NotReady. Drain and

@@ -73,6 +73,7 @@ then:
       For hostPath or local-path volumes, enlarge the node's disk instead. Writes resume when usage
       falls. Before Elasticsearch 7.4, also reset index.blocks.read_only_allow_delete.
     ja: hostPath や local-path では、代わりにノードのディスクを拡張します。使用率が下がると書き込みは再開します。Elasticsearch 7.4 より前では、index.blocks.read_only_allow_delete の解除も必要です。
+    alternative: true
 risk:
   en: An expanded volume cannot be shrunk. Never delete files from the data directory to free space.
   ja: 拡張したボリュームは縮小できません。空きを作るためにデータディレクトリのファイルを削除しないでください。

@@ -48,9 +48,12 @@ fix:
 then:
   - en: For other operations, use a block storage or NFSv4 volume.
     ja: それ以外の操作には、ブロックストレージか NFSv4 のボリュームを使います。
+    by_hand: [create-volume]
+    alternative: true
+    risky: true
 risk:
-  en: A new volume starts empty. Keep the old PVC until you have copied the data.
-  ja: 新しいボリュームは空です。データをコピーするまで、古い PVC を残してください。
+  en: Keep the old PVC until you have copied the data.
+  ja: データをコピーするまで、古い PVC を残してください。
 sources:
   - https://github.com/helm/charts/pull/14221
   - https://github.com/Azure/azure-storage-fuse/issues/328

@@ -30,11 +30,10 @@ fix:
     faster storage. If the database never held data, initialize it on a new PVC. Otherwise, snapshot
     the volume and restore a backup to a new one.
   ja: Startup Probe の failureThreshold か Liveness Probe の initialDelaySeconds を増やすか、より速いストレージを使います。データを入れたことがなければ、新しい PVC で初期化します。データがある場合は、ボリュームのスナップショットを取り、新しいボリュームにバックアップを復元します。
+  by_hand: [create-volume]
 risk:
-  en: >-
-    A database initialized on a new PVC starts empty, and restoring a backup loses later writes.
-    Keep the original volume.
-  ja: 新しい PVC は空の状態で始まり、復元するとそれ以降の書き込みは失われます。元のボリュームは残してください。
+  en: Restoring a backup loses later writes. Keep the original volume.
+  ja: バックアップから復元するとそれ以降の書き込みは失われます。元のボリュームは残してください。
 sources:
   - https://github.com/bitnami/charts/issues/12471
   - https://github.com/bitnami/charts/issues/33026

@@ -26,6 +26,7 @@ fix:
     Create a PVC with a StorageClass for block storage (BLOCK_CLASS), such as managed-csi on AKS,
     and move the database to it. The class of an existing PVC cannot be changed.
   ja: AKS の managed-csi など、ブロックストレージの StorageClass(BLOCK_CLASS)で PVC を作成し、データベースを移します。既存の PVC のクラスは変更できません。
+  by_hand: [create-volume]
   yaml: |
     apiVersion: v1
     kind: PersistentVolumeClaim
@@ -39,8 +40,8 @@ fix:
         requests:
           storage: SIZE
 risk:
-  en: A new volume starts empty. Keep the old PVC until you have copied the data.
-  ja: 新しいボリュームは空です。データをコピーするまで、古い PVC を残してください。
+  en: Keep the old PVC until you have copied the data.
+  ja: データをコピーするまで、古い PVC を残してください。
 sources:
   - https://github.com/docker-library/postgres/issues/548
   - https://github.com/bitnami/charts/issues/2618

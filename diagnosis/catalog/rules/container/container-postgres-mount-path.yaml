@@ -41,6 +41,7 @@ then:
       For existing data, instead pin the image to the major version that created it, and migrate
       with pg_upgrade or a dump.
     ja: 既存のデータがある場合は、代わりにイメージを作成時のメジャーバージョンに固定し、pg_upgrade かダンプで移行します。
+    alternative: true
 risk:
   en: Changing mountPath does not upgrade existing data. Back up the volume first.
   ja: パスを変えても既存のデータはアップグレードされません。先にボリュームをバックアップしてください。

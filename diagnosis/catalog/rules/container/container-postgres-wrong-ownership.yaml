@@ -33,6 +33,7 @@ then:
       If the storage forces a non-root owner (all_squash, an EFS access point), run as that UID
       instead.
     ja: ストレージが root 以外の所有者を強制する場合(all_squash、EFS アクセスポイント)は、代わりにその UID で実行します。
+    alternative: true
     by_hand: [change-pod-template]
     yaml: |
       # Pod template

@@ -42,6 +42,7 @@ fix:
 then:
   - en: If it must stay on SMB, add nobrl to the PV's mountOptions, and restart the pod.
     ja: SMB に置く必要がある場合は、PV の mountOptions に nobrl を追加して Pod を再起動します。
+    alternative: true
     by_hand: [stop-pods]
     risky: true
     yaml: |

@@ -447,6 +447,7 @@ causes:
     then:
       - en: In your own manifest, set fsGroup instead.
         ja: 独自のマニフェストでは、代わりに fsGroup を設定します。
+        alternative: true
         by_hand: [change-pod-template]
         yaml: |
           # Pod template
@@ -455,6 +456,7 @@ causes:
               fsGroup: 1001
       - en: If neither works, as on many NFS volumes, run this on the server or node.
         ja: 多くの NFS ボリュームのようにどちらも効かない場合は、サーバーかノードで次を実行します。
+        alternative: true
         risky: true
         command: chown -R 1001:1001 VOLUME_DIRECTORY
     risk:

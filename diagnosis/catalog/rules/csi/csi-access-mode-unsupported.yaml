@@ -43,6 +43,8 @@ then:
       If pods on several nodes must share the files, use a StorageClass for a shared filesystem such
       as NFS instead.
     ja: 複数のノードの Pod でファイルを共有する場合は、代わりに NFS などの共有ファイルシステムの StorageClass を使います。
+    alternative: true
+    by_hand: [recreate-pvc]
 risk:
   en: Recreate the PVC only while it is Pending. Deleting a Bound PVC can delete its data.
   ja: PVC の再作成は Pending の間だけにしてください。Bound の PVC を削除すると、データが消えることがあります。
@@ -109,6 +111,8 @@ causes:
     then:
       - en: If pods on several nodes must share the files, use an EFS StorageClass instead.
         ja: 複数のノードの Pod でファイルを共有する場合は、代わりに EFS の StorageClass を使います。
+        alternative: true
+        by_hand: [recreate-pvc]
     risk:
       en: Recreate the PVC only while it is Pending. Deleting a Bound PVC can delete its data.
       ja: PVC の再作成は Pending の間だけにしてください。Bound の PVC を削除すると、データが消えることがあります。
@@ -152,6 +156,8 @@ causes:
     then:
       - en: If pods on several nodes must share the files, use Azure Files instead.
         ja: 複数のノードの Pod でファイルを共有する場合は、代わりに Azure Files を使います。
+        alternative: true
+        by_hand: [recreate-pvc]
         yaml: |
           # PersistentVolumeClaim
           spec:
@@ -196,6 +202,8 @@ causes:
           If pods on several nodes must share the files, use a Filestore StorageClass, such as
           standard-rwx, instead.
         ja: 複数のノードの Pod でファイルを共有する場合は、代わりに Filestore の StorageClass (standard-rwx など) を使います。
+        alternative: true
+        by_hand: [recreate-pvc]
     risk:
       en: Recreate the PVC only while it is Pending. Deleting a Bound PVC can delete its data.
       ja: PVC の再作成は Pending の間だけにしてください。Bound の PVC を削除すると、データが消えることがあります。
@@ -266,6 +274,8 @@ causes:
     then:
       - en: If pods on several nodes must share the files, use a CephFS StorageClass instead.
         ja: 複数のノードの Pod でファイルを共有する場合は、代わりに CephFS の StorageClass を使います。
+        alternative: true
+        by_hand: [recreate-pvc]
     risk:
       en: Recreate the PVC only while it is Pending. Deleting a Bound PVC can delete its data.
       ja: PVC の再作成は Pending の間だけにしてください。Bound の PVC を削除すると、データが消えることがあります。

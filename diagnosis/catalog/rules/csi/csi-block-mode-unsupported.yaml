@@ -24,6 +24,7 @@ fix:
     Create a new PVC with volumeMode Filesystem, and use it through volumeMounts instead of
     volumeDevices. If the application needs a device, use a driver that supports raw block volumes.
   ja: volumeMode が Filesystem の新しい PVC を作成し、volumeDevices ではなく volumeMounts で使用します。アプリケーションにデバイスが必要な場合は、raw ブロックボリュームに対応したドライバーを使用します。
+  by_hand: [create-volume]
 risk:
   en: >-
     Do not bind a Filesystem PVC to a disk that holds raw data, because the first mount can format

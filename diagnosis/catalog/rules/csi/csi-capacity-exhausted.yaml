@@ -46,6 +46,7 @@ fix:
     zone or disk type. Requesting a smaller volume can also help, unless the driver allocates whole
     devices.
   ja: ストレージシステムに容量を追加するか、クォータがある場合は引き上げてください。プロビジョニングは自動的に再試行されます。容量を追加できない場合は、別のプール、ゾーン、ディスクタイプの StorageClass を指定した新しい PVC を使います。デバイス単位で割り当てるドライバーでなければ、より小さいボリュームを要求する方法もあります。
+  by_hand: [create-volume]
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/external-provisioner/pull/675

@@ -24,6 +24,8 @@ fix:
 then:
   - en: To use an existing PV of the same StorageClass instead, give it the selector's labels.
     ja: 同じ StorageClass の既存の PV を使う場合は、その PV にセレクターのラベルを付けます。
+    by_hand: [restore-pvc]
+    alternative: true
     command: kubectl label pv EXISTING_PV LABEL_KEY=LABEL_VALUE
 risk:
   en: Recreate the PVC only while it is Pending. Deleting a Bound PVC can delete its data.

@@ -35,6 +35,7 @@ then:
       On an older cluster, keep using the volume at its current size. If the storage system only
       lacks free space, add capacity.
     ja: それより古いクラスターでは、現在のサイズのまま使い続けます。ストレージシステムの空きが足りないだけであれば、容量を追加します。
+    alternative: true
 risk:
   en: Do not delete the PVC to cancel the expansion, because that can destroy its data.
   ja: データが失われることがあるため、拡張を取り消す目的で PVC を削除しないでください。

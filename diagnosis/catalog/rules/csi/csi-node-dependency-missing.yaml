@@ -579,6 +579,7 @@ causes:
           On Talos, add the iscsi-tools extension instead. In the node plugin, enable hostPID and
           set ISCSIADM_HOST_STRATEGY=nsenter and ISCSIADM_HOST_PATH=/usr/local/sbin/iscsiadm.
         ja: Talos では、代わりに iscsi-tools 拡張機能を追加します。ノードプラグインで hostPID を有効にし、ISCSIADM_HOST_STRATEGY=nsenter と ISCSIADM_HOST_PATH=/usr/local/sbin/iscsiadm を設定します。
+        alternative: true
     sources:
       - https://github.com/democratic-csi/democratic-csi/blob/8a4a28a87f496359876655dfb0bb63715d5f2657/README.md
     examples:

@@ -140,8 +140,12 @@ causes:
       ja: コントローラーの IAM ロールに、ドライバーのポリシーをアタッチします。
       command: aws iam attach-role-policy --role-name ROLE_NAME --policy-arn arn:aws:iam::aws:policy/service-role/AmazonEBSCSIDriverPolicy
     then:
+      - en: Restart the controller.
+        ja: コントローラーを再起動します。
+        command: kubectl rollout restart deployment/ebs-csi-controller -n kube-system
       - en: If the controller uses the node role, give it its own role instead.
         ja: コントローラーがノードのロールを使っている場合は、代わりに専用のロールを割り当てます。
+        alternative: true
         command: eksctl create iamserviceaccount --cluster CLUSTER_NAME --namespace kube-system --name ebs-csi-controller-sa --attach-policy-arn arn:aws:iam::aws:policy/service-role/AmazonEBSCSIDriverPolicy --override-existing-serviceaccounts --approve
       - en: Restart the controller.
         ja: コントローラーを再起動します。
@@ -292,8 +296,12 @@ causes:
       ja: コントローラーの IAM ロールに、ドライバーのポリシーをアタッチします。
       command: aws iam attach-role-policy --role-name ROLE_NAME --policy-arn arn:aws:iam::aws:policy/service-role/AmazonEFSCSIDriverPolicy
     then:
+      - en: Restart the controller.
+        ja: コントローラーを再起動します。
+        command: kubectl rollout restart deployment/efs-csi-controller -n kube-system
       - en: If the controller uses the node role, give it its own role instead.
         ja: コントローラーがノードのロールを使っている場合は、代わりに専用のロールを割り当てます。
+        alternative: true
         command: eksctl create iamserviceaccount --cluster CLUSTER_NAME --namespace kube-system --name efs-csi-controller-sa --attach-policy-arn arn:aws:iam::aws:policy/service-role/AmazonEFSCSIDriverPolicy --override-existing-serviceaccounts --approve
       - en: Restart the controller.
         ja: コントローラーを再起動します。
@@ -497,6 +505,7 @@ causes:
           roles/iam.serviceAccountUser, and compute.instances.get, attachDisk and detachDisk. With
           VM credentials, it also needs the compute-rw scope.
         ja: 自己管理のドライバーには、代わりに roles/compute.storageAdmin、roles/iam.serviceAccountUser と、compute.instances.get、attachDisk、detachDisk が必要です。VM の認証情報を使う場合は、compute-rw スコープも必要です。
+        alternative: true
         risky: true
     risk:
       en: roles/compute.storageAdmin allows deleting any disk in the project.
@@ -673,6 +682,7 @@ causes:
           If the message says "does not have … get permission", the vault uses access policies. Add
           Get to the identity's policy instead.
         ja: メッセージに「does not have … get permission」とある場合、キーコンテナーはアクセスポリシーを使っています。代わりに、その ID のポリシーに Get を追加します。
+        alternative: true
     values:
       VAULT_NAME: "permission on key vault '*;location="
     risk:

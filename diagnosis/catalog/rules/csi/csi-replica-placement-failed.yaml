@@ -42,6 +42,7 @@ fix:
     replica count is wrong, use a new PVC with a corrected StorageClass. A smaller volume may also
     fit.
   ja: オフラインのストレージノードをオンラインに戻すか、容量やノードを追加してください。プール名やレプリカ数が誤っている場合は、修正した StorageClass で新しい PVC を使います。より小さいボリュームなら収まることもあります。
+  by_hand: [create-volume]
 risk:
   en: If you lower the replica count, the volume tolerates fewer node failures.
   ja: レプリカ数を減らすと、ボリュームが耐えられるノード障害の数が減ります。

@@ -44,6 +44,7 @@ then:
     command: crictl rmi --prune
   - en: If the message says that a container was using gigabytes, move its files to a PVC instead.
     ja: メッセージにあるコンテナの使用量(was using)が数 GB 以上であれば、代わりにそのファイルを PVC に移します。
+    alternative: true
 risk:
   en: >-
     Drain the node before moving its directories. Prune only if every image, including pause, can be

@@ -19,6 +19,7 @@ confirm:
 fix:
   en: Request at least 300Mi. If the StorageClass does not allow expansion, use a new PVC.
   ja: 300Mi 以上を要求します。StorageClass が拡張を許可していない場合は、新しい PVC を使います。
+  by_hand: [create-volume]
   yaml: |
     # PersistentVolumeClaim
     spec:

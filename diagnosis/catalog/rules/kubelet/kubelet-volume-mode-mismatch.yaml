@@ -25,11 +25,10 @@ fix:
     Use volumeDevices with devicePath for a Block PVC, and volumeMounts for a Filesystem PVC. If the
     application needs the other mode, create a new PVC with that volumeMode.
   ja: Block の PVC には volumeDevices と devicePath を、Filesystem の PVC には volumeMounts を使います。アプリケーションがもう一方のモードを必要とする場合は、その volumeMode で新しい PVC を作成します。
+  by_hand: [create-volume]
 risk:
-  en: >-
-    If you create a new PVC to change volumeMode, it starts empty. Keep the old PVC until its data
-    is copied.
-  ja: 新しい PVC は空です。データをコピーし終えるまで、古い PVC を残してください。
+  en: If you create a new PVC to change volumeMode, keep the old one until its data is copied.
+  ja: 新しい PVC を作成する場合は、データをコピーし終えるまで、古い PVC を残してください。
 lesson: volumes
 sources:
   - https://github.com/openshift/microshift/blob/8e16b12fda5b1dccc41a6de48b3e356cc7d5048b/deps/github.com/openshift/kubernetes/pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go

@@ -27,6 +27,7 @@ fix:
     If the name is wrong, correct the pod's claimName. Otherwise, create the PVC with the SIZE that
     you need, such as 10Gi.
   ja: 名前が誤っていれば、Pod の claimName を修正します。そうでなければ、必要な SIZE (10Gi など) で PVC を作成します。
+  by_hand: [create-volume]
   yaml: |
     apiVersion: v1
     kind: PersistentVolumeClaim
@@ -40,10 +41,8 @@ fix:
         requests:
           storage: SIZE
 risk:
-  en: >-
-    A new PVC gives the pod an empty volume. If the PVC existed before, look for its Released PV
-    first.
-  ja: 新しい PVC では、Pod のボリュームは空になります。以前この PVC があった場合は、先に Released の PV を探してください。
+  en: If the PVC existed before, look for its Released PV first.
+  ja: 以前この PVC があった場合は、先に Released の PV を探してください。
 lesson: volumes
 sources:
   - https://kubernetes.io/docs/concepts/storage/persistent-volumes/

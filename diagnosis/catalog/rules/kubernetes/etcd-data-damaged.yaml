@@ -29,6 +29,7 @@ fix:
     Save a snapshot from a healthy member, whose client URL is ENDPOINT. Add your certificate
     options.
   ja: 正常なメンバー (クライアント URL は ENDPOINT) からスナップショットを保存します。証明書のオプションを加えてください。
+  risky: true
   command: date +etcd-backup-%s.db | xargs etcdctl --endpoints=ENDPOINT snapshot save
 then:
   - en: If a majority is healthy, stop the damaged member, and move its data directory aside.
@@ -43,6 +44,8 @@ then:
       directories, and restore every member from the same snapshot, with --bump-revision and
       --mark-compacted.
     ja: 過半数が正常でない場合に限り、代わりに全メンバーと API サーバーを停止し、データディレクトリをバックアップしてから、--bump-revision と --mark-compacted を付けて、同じスナップショットで全メンバーを復元します。
+    alternative: true
+    risky: true
 risk:
   en: >-
     Without a healthy majority, this member may hold the only recent data. Keep its data directory.

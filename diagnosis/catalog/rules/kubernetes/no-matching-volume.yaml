@@ -34,6 +34,7 @@ then:
       If you create PVs yourself, create one with the PVC's values in these fields, and add its
       volume source.
     ja: PV を自分で作成している場合は、次のフィールドを PVC の値に合わせ、ボリュームソースを加えて PV を作成します。
+    by_hand: [create-volume]
     yaml: |
       # PersistentVolume
       spec:

@@ -35,6 +35,7 @@ then:
       For a PVC with another name, set the PV's spec.claimRef to just the namespace and name of that
       PVC instead.
     ja: PVC の名前が異なる場合は、代わりに PV の spec.claimRef をその PVC の namespace と name だけにします。
+    alternative: true
 lesson: reclaim
 sources:
   - https://kubernetes.io/docs/concepts/storage/persistent-volumes/#reclaiming

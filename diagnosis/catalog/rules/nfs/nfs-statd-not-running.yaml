@@ -39,6 +39,7 @@ then:
       If the server offers only NFSv3, start the daemons on every node instead. Avoid nolock, which
       lets nodes corrupt shared files.
     ja: サーバーが NFSv3 にしか対応していない場合は、代わりにすべてのノードでデーモンを起動します。nolock は、複数のノードが共有ファイルを壊すおそれがあるため避けてください。
+    alternative: true
     command: sudo systemctl enable --now rpcbind rpc-statd
 lesson: volumes
 sources:

@@ -22,6 +22,7 @@ confirm:
 fix:
   en: Make the Deployment stop its old pod before it starts the new one.
   ja: Deployment が古い Pod を停止してから新しい Pod を起動するようにします。
+  risky: true
   yaml: |
     # Deployment
     spec:
@@ -33,6 +34,8 @@ then:
       If two pods must share the volume, set spec.shared to "yes" on its LVMVolume or ZFSVolume
       instead.
     ja: 2 つの Pod でボリュームを共有する必要がある場合は、代わりに LVMVolume または ZFSVolume の spec.shared を "yes" にします。
+    alternative: true
+    risky: true
 risk:
   en: >-
     Recreate causes downtime at each rollout. Sharing can corrupt the data of an application that

@@ -26,6 +26,7 @@ fix:
     Free up space in the pool or add disks to it. Alternatively, create a PVC that requests less
     storage.
   ja: プールの空きを確保するか、ディスクを追加します。または、要求容量の小さい PVC を作成します。
+  by_hand: [create-volume]
 risk:
   en: >-
     Adding a disk to a pool overwrites that disk. If you free up space by destroying datasets or

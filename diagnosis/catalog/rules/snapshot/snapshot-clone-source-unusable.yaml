@@ -26,6 +26,7 @@ fix:
     new PVC with the correct dataSource and the source's StorageClass. To change drivers, copy the
     data instead.
   ja: ソースが Pending なら、それを使う Pod を起動します。名前やドライバーが誤っている場合は、正しい dataSource とソースの StorageClass で新しい PVC を作成します。ドライバーを変える場合は、代わりにデータをコピーします。
+  by_hand: [restore-pvc]
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/external-provisioner/blob/0688604faa43ae14273cf71fbfde4f3534ec6b8c/pkg/controller/controller.go

@@ -25,6 +25,7 @@ fix:
     Upgrade the driver, or use the source volume's CSI StorageClass. If only cloning is unsupported,
     restore a VolumeSnapshot instead. Otherwise, create a PVC without dataSource and copy the data.
   ja: ドライバーをアップグレードするか、ソースのボリュームの CSI StorageClass を使います。クローンだけが未対応なら、代わりに VolumeSnapshot から復元します。それ以外の場合は、dataSource なしで PVC を作成してデータをコピーします。
+  by_hand: [create-volume]
 risk:
   en: Copying a volume while an application writes to it can produce an inconsistent copy.
   ja: ソースへの書き込み中にコピーすると、データが不整合になることがあります。

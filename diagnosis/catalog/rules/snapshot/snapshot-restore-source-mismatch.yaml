@@ -26,7 +26,7 @@ fix:
     snapshot with a different volumeMode on purpose, annotate the VolumeSnapshotContent with
     snapshot.storage.kubernetes.io/allow-volume-mode-change=true.
   ja: ソースと同じ StorageClass と volumeMode で、Pending の PVC を再作成します。復元時に意図してモードを変える場合は、VolumeSnapshotContent に snapshot.storage.kubernetes.io/allow-volume-mode-change=true アノテーションを付けます。
-  by_hand: [recreate-pvc]
+  by_hand: [restore-pvc]
 risk:
   en: >-
     When you recreate the Pending PVC, do not delete the source snapshot or source PVC. Restore a

@@ -29,6 +29,7 @@ fix:
     namespace, with the correct name in dataSource. If the snapshot has not been created yet, create
     it in the PVC's namespace.
   ja: スナップショットの名前や Namespace が異なる場合は、スナップショットと同じ Namespace に、正しい名前を dataSource に指定した PVC を新しく作成します。スナップショットがまだ作成されていない場合は、PVC と同じ Namespace に作成します。
+  by_hand: [restore-pvc]
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/external-provisioner/blob/0688604faa43ae14273cf71fbfde4f3534ec6b8c/pkg/controller/controller.go

@@ -29,6 +29,7 @@ fix:
     controller and its CRDs. Provisioning resumes automatically once the snapshot is ready. If the
     snapshot is Terminating or gone, create a new PVC from another snapshot.
   ja: スナップショットの status にエラーがあれば解消します。status がない場合は、スナップショットコントローラーとその CRD をインストールします。スナップショットが使用可能になると、プロビジョニングは自動で再開します。スナップショットが削除中か、すでにない場合は、別のスナップショットから PVC を新しく作成します。
+  by_hand: [restore-pvc]
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/external-provisioner/blob/0688604faa43ae14273cf71fbfde4f3534ec6b8c/pkg/controller/controller.go

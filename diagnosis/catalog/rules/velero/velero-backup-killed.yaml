@@ -48,6 +48,7 @@ then:
       If the pod was evicted, limit Kopia's cache with cacheLimitMB in the backup repository
       ConfigMap instead.
     ja: Pod が退避された場合は、代わりにバックアップリポジトリ用 ConfigMap の cacheLimitMB で Kopia のキャッシュを制限します。
+    alternative: true
 risk:
   en: >-
     Changing the memory settings restarts the Velero or node-agent pods and interrupts other running

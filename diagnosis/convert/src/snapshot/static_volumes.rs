@@ -111,8 +111,12 @@ impl<'s> Index<'s> {
         volumes
     }
 
-    /// Returns whether a PVC has a StorageClass with a provisioner, or may have.
+    /// Returns whether a PVC has a StorageClass with a provisioner, or may have, and does not ask
+    /// for an existing PV by name or by label.
     fn may_provision(&self, claim: &Claim) -> bool {
+        if claim.has_selector() || non_empty(&claim.volume).is_some() {
+            return false;
+        }
         let Some(name) = non_empty(&claim.class) else {
             return claim.class.is_none() && !claim.classless;
         };

@@ -111,8 +111,17 @@ fn confirm(rule: &Rule, lang: Lang) -> Html {
 }
 
 fn fix(rule: &Rule, lang: Lang) -> Html {
-    let fix = LocalizedFix::of_rule(rule, lang);
-    html! { <div class="why"><div class="fix">{ steps(&fix, lang) }</div></div> }
+    let fixes = LocalizedFix::of_rule(rule, lang);
+    html! {
+        <div class="why">
+            for (index, fix) in fixes.iter().enumerate() {
+                if index > 0 {
+                    <p><strong>{ tsunagu_why::text::Label::Alternative.text(lang) }</strong></p>
+                }
+                <div class="fix">{ steps(fix, lang) }</div>
+            }
+        </div>
+    }
 }
 
 /// Returns the lesson that explains the background of a rule.

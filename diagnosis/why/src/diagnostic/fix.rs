@@ -29,6 +29,14 @@ pub struct LocalizedFix {
     pub deletes: Vec<String>,
     /// The PVs whose data their pods no longer get if the fix is applied, in the same form.
     pub strands: Vec<String>,
+    /// Whether it is for a case in which the first fix does not apply, and which only the reader can
+    /// recognize. It is then part of the short answer.
+    #[serde(
+        rename = "conditional",
+        default,
+        skip_serializing_if = "std::ops::Not::not"
+    )]
+    pub is_conditional: bool,
     #[serde(skip)]
     pub(crate) actions: Vec<Action>,
     #[serde(skip)]

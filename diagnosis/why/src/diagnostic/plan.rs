@@ -91,6 +91,8 @@ pub(crate) struct Plan {
     pub(crate) intent: Intent,
     /// Whether the problem comes back after the plan, at the next rollout.
     pub(crate) is_temporary: bool,
+    /// See [`LocalizedFix::is_conditional`](super::LocalizedFix::is_conditional).
+    pub(crate) is_conditional: bool,
     /// The catalog rule whose fix is the first main step.
     pub(crate) rule: Option<&'static Rule>,
     /// The Released PVs that the plan means to do without.
@@ -151,6 +153,7 @@ impl Plan {
             notes: Vec::new(),
             intent: Intent::KeepData,
             is_temporary: false,
+            is_conditional: false,
             rule: None,
             abandoned: Vec::new(),
             is_tentative: false,

@@ -28,51 +28,50 @@ struct Targets<'s> {
     workload: Option<ObjectRef>,
 }
 
-/// Replaces the main step of a plan with the steps of a rule.
+/// Replaces the main step of a plan with the fix of a rule. Returns that plan, and one for each
+/// alternative of the rule.
 pub(super) fn follow_rule(
     mut plan: Plan,
-    rule: &Rule,
+    rule: &'static Rule,
     diagnostic: &Diagnostic,
     index: &Index<'_>,
-) -> Plan {
+) -> (Plan, Vec<Plan>) {
     let targets = Targets::new(diagnostic, index);
+    let fixes = rule.fixes();
     let main = plan.steps.iter().position(|it| it.instruction.is_main());
     let main = main.unwrap_or_default();
     let replaced = plan.steps.remove(main);
-    let mut steps = targets.steps(rule, manual_step(&replaced.action));
+    let mut steps = targets.steps(rule, &fixes[0], manual_step(&replaced.action));
     steps[0].risks.extend(replaced.risks);
     // The simulated repair has no sentence, and is kept for the picture.
     let repair = Some(replaced.action).filter(Action::is_repair);
     steps.extend(repair.map(PlannedStep::implied));
     plan.steps.splice(main..main, steps);
+    plan.steps.extend(targets.replace_stuck_pod(&fixes[0]));
 
-    let changes_template = (rule.actions()).any(|it| it == catalog::Action::ChangePodTemplate);
-    let is_stuck =
-        |pod: &&&Pod| !pod.is_ready() && matches!(pod.controller(), Some((Kind::StatefulSet, _)));
-    if let Some(pod) = targets
-        .pods
-        .iter()
-        .find(is_stuck)
-        .filter(|_| changes_template)
-    {
-        let name = pod.name();
-        let instruction = crate::text::localized!(
-            "Pod テンプレートを変更した場合は、Pod {name} を削除します。StatefulSet は、Ready でない Pod を置き換えません。",
-            "If you changed the pod template, delete Pod {name}. A StatefulSet does not replace a pod that is not Ready."
-        );
-        let advice = Advice::new(ManualStep::Other);
-        (plan.steps).push(PlannedStep::supporting(instruction, advice));
-    }
-    plan
+    let alternatives = fixes[1..].iter().map(|fix| {
+        let steps = targets.steps(rule, fix, ManualStep::Other).into_iter();
+        Plan {
+            rule: Some(rule),
+            ..Plan::from_steps(steps.chain(targets.replace_stuck_pod(fix)))
+        }
+    });
+    (plan, alternatives.collect())
 }
 
 impl LocalizedFix {
-    /// Returns the fix of a rule with all its precautions, for a reader whose cluster is not known.
+    /// Returns the fix of a rule and its alternatives with all their precautions, for a reader whose
+    /// cluster is not known.
     #[must_use]
-    pub fn of_rule(rule: &Rule, lang: Lang) -> LocalizedFix {
+    pub fn of_rule(rule: &Rule, lang: Lang) -> Vec<LocalizedFix> {
+        let fixes = rule.fixes().into_iter();
+        Vec::from_iter(fixes.map(|steps| LocalizedFix::of_steps(rule, &steps, lang)))
+    }
+
+    fn of_steps(rule: &Rule, steps: &[&catalog::Step], lang: Lang) -> LocalizedFix {
         let input = ObservedState::default();
         let targets = Targets::unknown(&input, "NAMESPACE");
-        let plan = Plan::from_steps(targets.steps(rule, ManualStep::Other));
+        let plan = Plan::from_steps(targets.steps(rule, steps, ManualStep::Other));
         let subject = ObjectRef::new(Kind::Other, "", "");
         let mut fix = Fix::check(&Index::new(&input), &subject, plan).localized(&input, lang);
         // The standard sentence of this step refers to an input, and this reader has given none.
@@ -134,12 +133,12 @@ impl<'s> Targets<'s> {
         }
     }
 
-    /// Converts the steps of a rule. `first` is the kind of work that its first step stands for.
-    fn steps(&self, rule: &Rule, first: ManualStep) -> Vec<PlannedStep> {
+    /// Converts one fix of a rule. `first` is the kind of work that its first step stands for.
+    fn steps(&self, rule: &Rule, fix: &[&catalog::Step], first: ManualStep) -> Vec<PlannedStep> {
         let kinds = [first]
             .into_iter()
             .chain(std::iter::repeat(ManualStep::Other));
-        let mut steps = Vec::from_iter(rule.steps().zip(kinds).map(|(step, kind)| {
+        Vec::from_iter(fix.iter().zip(kinds).map(|(step, kind)| {
             let by_hand = step.by_hand.iter().flat_map(|action| self.changes(*action));
             let changes = step.action.map_or_else(Vec::new, |it| self.changes(it));
             // If the command has a placeholder, the user is likely to fill in the failing pods.
@@ -154,12 +153,28 @@ impl<'s> Targets<'s> {
             };
             let Text { ja, en } = instruction(step);
             let [ja, en] = [ja, en].map(|it| self.names.fill_mentions(&it));
-            PlannedStep::main(Text { ja, en }, advice)
-        }));
-        let risky = rule.steps().position(|step| step.risky).unwrap_or(0);
-        let risk = rule.risk.clone().map(|it| RiskKind::SideEffect.risk(it));
-        steps[risky].risks.extend(risk);
-        steps
+            let risk = rule.risk_of(step).cloned();
+            PlannedStep {
+                risks: Vec::from_iter(risk.map(|it| RiskKind::SideEffect.risk(it))),
+                ..PlannedStep::main(Text { ja, en }, advice)
+            }
+        }))
+    }
+
+    /// Returns the step that a stuck pod of a StatefulSet needs, if a fix changes its template.
+    fn replace_stuck_pod(&self, fix: &[&catalog::Step]) -> Option<PlannedStep> {
+        let mut actions = fix.iter().flat_map(|step| step.actions());
+        actions.find(|it| *it == catalog::Action::ChangePodTemplate)?;
+        let is_stuck = |pod: &&&Pod| {
+            !pod.is_ready() && matches!(pod.controller(), Some((Kind::StatefulSet, _)))
+        };
+        let name = self.pods.iter().find(is_stuck)?.name();
+        let instruction = crate::text::localized!(
+            "Pod テンプレートを変更した場合は、Pod {name} を削除します。StatefulSet は、Ready でない Pod を置き換えません。",
+            "If you changed the pod template, delete Pod {name}. A StatefulSet does not replace a pod that is not Ready."
+        );
+        let advice = Advice::new(ManualStep::Other);
+        Some(PlannedStep::supporting(instruction, advice))
     }
 
     fn stops_unnamed_pods(change: &Change) -> bool {
@@ -220,14 +235,17 @@ impl<'s> Targets<'s> {
             RetainPv => Change::Retain(volume),
             ReservePv | ReclaimPv => Change::Reserve(volume),
             RecreatePv => Change::RecreateVolume(volume),
-            RecreatePvc => {
+            CreateVolume => Change::CreateVolume,
+            RecreatePvc | RestorePvc => {
                 let create = Change::CreateClaim {
                     claim: claim.clone(),
-                    matches_volume: false,
+                    matches_volume: action == RestorePvc,
                 };
+                let volume = (action == RecreatePvc).then_some(Change::CreateVolume);
                 let scheduled = self.pods.iter().filter(|pod| pod.node_name().is_some());
                 let stops = scheduled.map(|pod| Change::Restart(ObjectRef::from_object(*pod)));
-                return stops.chain([Change::Delete(claim), create]).collect();
+                let changes = stops.chain([Change::Delete(claim), create]);
+                return changes.chain(volume).collect();
             }
             // Neither stops a pod nor removes data.
             ClearClaimRef | ExpandPvc => return Vec::new(),

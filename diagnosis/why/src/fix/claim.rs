@@ -11,7 +11,7 @@ use crate::evidence::similar_claim;
 use crate::simulation::Resolution;
 use crate::text::localized;
 use std::fmt::Display;
-use tsunagu_convert::text::{format_list, format_object, format_pods};
+use tsunagu_convert::text::{format_list, format_object, format_pods, list_names};
 use tsunagu_convert::{ObjectRef, VolumeRef, mismatches, name, name_ordinal};
 use tsunagu_effects::rebind_instructions;
 use tsunagu_i18n::Text;
@@ -123,7 +123,8 @@ impl<'a> Context<'a> {
                 self.propose_for_lost_claim(claim, spec, plans)
             }
             Rule::NoVolumeToBind | Rule::NoProvisioner | Rule::VolumeLost => {
-                plans.extend(create_volume(spec))
+                plans.extend(self.correct_volume_name(claim, spec));
+                plans.extend(create_volume(spec));
             }
             Rule::SelectorUnsupported => plans.extend(self.reprovision(
                 claim,
@@ -244,7 +245,12 @@ impl<'a> Context<'a> {
 
     /// Recreates a PVC so that it gets a new volume of `class`. If `class` is `None`, the
     /// user has to edit the PVC manually, and `wanted` completes "Recreate the PVC with …".
-    fn reprovision(&self, claim: &'a Claim, class: Option<&str>, wanted: Text) -> Option<Plan> {
+    pub(super) fn reprovision(
+        &self,
+        claim: &'a Claim,
+        class: Option<&str>,
+        wanted: Text,
+    ) -> Option<Plan> {
         let Text { ja, en } = class.map_or(wanted, |class| {
             localized!("StorageClass {class}", "StorageClass {class}")
         });
@@ -480,19 +486,21 @@ impl<'a> Context<'a> {
             .filter(|pod| pod.node_name().is_some());
         let holders = holders.map(ObjectRef::from_object);
         plan.prepend(holders.map(|pod| Action::DeletePod(pod).without_command()));
-        let risk = match volume.map(|it| &it.meta.name) {
+        let whereabouts = match volume.map(|it| &it.meta.name) {
             Some(name) => localized!(
-                "新しい PVC には空のボリュームが割り当てられます。データは PV {name} に残ります。",
-                "The new PVC gets an empty volume. The data stays on PV {name}."
+                "データは PV {name} に残ります。",
+                "The data stays on PV {name}."
             ),
             None => localized!(
-                "新しい PVC には空のボリュームが割り当てられます。データはバックアップから復元する必要があります。",
-                "The new PVC gets an empty volume. You have to restore the data from a backup."
+                "データはバックアップから復元する必要があります。",
+                "You have to restore the data from a backup."
             ),
         };
         // The safety check announces the loss of a PV that names the PVC.
         let mut own = (self.index).unbound_volumes(&claim.meta.namespace, claim.name());
-        plan.warn_about(RiskKind::DataLoss, own.next().is_none().then_some(risk));
+        if own.next().is_none() {
+            plan = plan.reword(|instruction| instruction.and(&whereabouts));
+        }
         let running = self.input.pods.iter().filter(|pod| {
             pod.status.is(PodStatus::Running)
                 && pod.meta.may_be_in(&claim.meta.namespace)
@@ -717,13 +725,7 @@ impl<'a> Context<'a> {
                     "Create PVC {missing} in the pod's namespace. If that name is wrong, {en}."
                 ),
             };
-            let mut plan = Plan::new(description, create);
-            let risk = localized!(
-                "PVC を新しく作成すると、Pod には空のボリュームが割り当てられます。",
-                "A new PVC gives the pod an empty volume."
-            );
-            plan.warn_about(RiskKind::DataLoss, [risk]);
-            return Some(plan);
+            return Some(Plan::new(description, create));
         };
         let deleting =
             volume.status.is(VolumeStatus::Released) && !volume.reclaim.is(ReclaimPolicy::Retain);
@@ -830,6 +832,27 @@ impl<'a> Context<'a> {
             .then(|| recreate_to_match(description, claim, spec, &simulated.spec))
     }
 
+    /// Recreates a PVC whose `volumeName` is that of no PV, for one of the static PVs that fit it.
+    fn correct_volume_name(&self, claim: &Claim, spec: &ClaimSpec) -> Option<Plan> {
+        let claim = self.input.claims.counterpart(claim)?;
+        non_empty(&claim.volume).filter(|_| self.index.volume_of(claim).is_none())?;
+        let mut fitting = self.index.exact_matches(claim);
+        fitting.retain(|volume| !self.index.is_meant_for_other(volume, claim));
+        let corrected = ClaimSpec {
+            volume_name: Some(name(&fitting.first()?.meta.name)?),
+            ..spec.clone()
+        };
+        let name = claim.name();
+        let Text { ja, en } = list_names(fitting.iter().map(|it| &*it.meta.name));
+        let description = localized!(
+            "spec.volumeName に、データがある PV を指定して PVC {name} を再作成します。条件を満たす PV: {ja}。",
+            "Recreate PVC {name} with spec.volumeName set to the PV that has its data. PVs that fit: {en}."
+        );
+        let mut plan = recreate(description, claim, corrected);
+        plan.warn_about(RiskKind::DataLoss, [overwrite_warning(&[])]);
+        Some(plan)
+    }
+
     /// Says how to recreate a PVC so that `rule` no longer keeps it from binding to `volume`.
     fn describe_recreation(&self, claim: &Claim, volume: &observed::Volume, rule: Rule) -> Text {
         let name = claim.name();
@@ -924,6 +947,15 @@ impl<'a> Context<'a> {
     }
 }
 
+/// Returns the manual steps that replace a PVC with one that has another spec.
+fn recreate(description: Text, claim: &Claim, spec: ClaimSpec) -> Plan {
+    let delete = Action::DeleteClaim(ObjectRef::from_object(claim)).without_command();
+    Plan::new(
+        description,
+        [delete, Action::manual(Command::CreateClaim(spec))],
+    )
+}
+
 /// Returns the manual steps that replace a PVC with one that matches a PV.
 fn recreate_to_match(
     description: Text,
@@ -931,9 +963,7 @@ fn recreate_to_match(
     spec: &ClaimSpec,
     volume: &VolumeSpec,
 ) -> Plan {
-    let delete = Action::DeleteClaim(ObjectRef::from_object(claim)).without_command();
-    let create = Command::CreateClaim(matching_claim(spec.clone(), volume));
-    let mut plan = Plan::new(description, [delete, Action::manual(create)]);
+    let mut plan = recreate(description, claim, matching_claim(spec.clone(), volume));
     if spec.volume_name.is_none() && volume.claim_ref.is_none() {
         plan.warn_about(RiskKind::DataLoss, [overwrite_warning(&[])]);
     }

@@ -2,10 +2,12 @@
 
 use super::simulation::is_running;
 use crate::diagnostic::action::{Action, WorkloadRef};
+use crate::hypothesis::Symptom;
 use crate::simulation::Outcome;
 use tsunagu_convert::{Index, ObjectRef, workload_key};
 use tsunagu_effects::Change;
-use tsunagu_model::cluster::{self, ClaimId, Command, Goal, PodId, World};
+use tsunagu_model::cluster::{self, ClaimId, Command, Goal, Operation, PodId, World};
+use tsunagu_parser::message::Fault;
 use tsunagu_parser::observed::{Claim, Kind, Observation, ObservedState, Owner, Pod, text};
 
 /// The input, and the simulated outcome that is to be fixed.
@@ -154,6 +156,8 @@ impl<'a> Context<'a> {
                     matches_volume: true,
                 },
                 Command::CreateVolume(spec) if self.is_new_volume(spec) => Change::CreateVolume,
+                Command::Repair(operation) if self.lacks_claim(*operation) => Change::CreateVolume,
+                Command::CreateStorageClass(class) => Change::Provision(class.name.to_string()),
                 _ => return None,
             })
         }));
@@ -180,10 +184,21 @@ impl<'a> Context<'a> {
         changes
     }
 
-    /// Returns whether a PV is created for new storage, as opposed to one that a PVC names.
+    /// Returns whether an operation fails because a PVC does not exist, so that its repair creates one.
+    fn lacks_claim(&self, operation: Operation) -> bool {
+        let symptom = self
+            .outcome
+            .hypothesis
+            .failure(operation)
+            .map(|it| &it.symptom);
+        matches!(symptom, Some(Symptom::Message(it, _)) if it.fault == Fault::ClaimMissing)
+    }
+
+    /// Returns whether a PV is created for new storage, as opposed to the one of a Lost PVC.
     fn is_new_volume(&self, spec: &cluster::VolumeSpec) -> bool {
-        let mut claims = self.outcome.world.claims();
-        claims.all(|(_, claim)| claim.spec.volume_name.as_ref() != Some(&spec.name))
+        let world = &self.outcome.world;
+        let mut lost = world.claims().filter(|(id, _)| world.is_claim_lost(*id));
+        lost.all(|(_, claim)| claim.spec.volume_name.as_ref() != Some(&spec.name))
     }
 
     /// Returns the Deployment or StatefulSet of a pod.

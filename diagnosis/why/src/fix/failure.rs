@@ -2,10 +2,13 @@
 
 use super::{Context, Plan};
 use crate::diagnostic::action::Action;
+use crate::diagnostic::plan::PlannedStep;
 use crate::evidence::KnownError;
 use crate::hypothesis::Symptom;
 use crate::simulation::Objects;
 use crate::text::localized;
+use tsunagu_catalog::Action::RecreatePvc;
+use tsunagu_catalog::Rule;
 use tsunagu_convert::ObjectRef;
 use tsunagu_i18n::Text;
 use tsunagu_model::cluster::{Blocker, Command, Goal, Operation, PodId};
@@ -61,7 +64,7 @@ impl Context<'_> {
         let rule = failure.known_error.as_ref().map(KnownError::rule);
         let description = match rule {
             // The rule's steps replace this text, unless the plan is appended to another one.
-            Some(rule @ tsunagu_catalog::Rule { id, .. }) => rule.summary.clone().and(&localized!(
+            Some(rule @ Rule { id, .. }) => rule.summary.clone().and(&localized!(
                 "その対処は、もう一度診断すると表示されます({id})。",
                 "To get the steps for that error ({id}), run the diagnosis again."
             )),
@@ -81,6 +84,9 @@ impl Context<'_> {
             same_kind.map(Command::Repair).map(Action::manual),
         );
         repair.rule = rule;
+        repair
+            .steps
+            .extend(self.implied_recreation(operation, rule));
         plans.push(repair);
         // The rules for a volume limit already move the pod.
         if rule.is_none() || message.fault != Fault::VolumeLimit {
@@ -88,6 +94,23 @@ impl Context<'_> {
             plans.extend(self.failure_workaround(blocker, message.fault, node));
         }
         true
+    }
+
+    /// Returns the steps that take the selector off a PVC, if the fix of a rule recreates that. The
+    /// simulator rejects a selector by itself, so the PVC would otherwise be recreated twice.
+    fn implied_recreation(&self, operation: Operation, rule: Option<&Rule>) -> Vec<PlannedStep> {
+        let recreates = rule.is_some_and(|it| it.fix.by_hand.contains(&RecreatePvc));
+        let claim = match operation {
+            Operation::Provision(id) if recreates => self.claim(id),
+            _ => None,
+        };
+        let plan = claim.filter(|it| it.has_selector());
+        let plan = plan.and_then(|claim| self.reprovision(claim, None, Text::default()));
+        Vec::from_iter(
+            plan.iter()
+                .flat_map(Plan::actions)
+                .map(PlannedStep::implied),
+        )
     }
 
     /// Returns a plan that works around a failing operation, by moving the pod off a node that has

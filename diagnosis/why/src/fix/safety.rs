@@ -28,6 +28,7 @@ pub(crate) struct Fix {
     /// The actions from which the steps are derived.
     actions: Vec<Action>,
     is_simulated: bool,
+    is_conditional: bool,
     recovery_secs: Option<[u64; 2]>,
     losses: Vec<Loss>,
     deletes: Vec<String>,
@@ -87,6 +88,7 @@ impl Fix {
             notes,
             actions,
             is_simulated: simulated.is_some(),
+            is_conditional: plan.is_conditional,
             recovery_secs: simulated.and_then(|it| it.recovery_secs),
             deletes: effects.deletes(),
             strands: effects.strands(),
@@ -153,6 +155,7 @@ impl Fix {
             strands: self.strands,
             actions: self.actions,
             is_simulated: self.is_simulated,
+            is_conditional: self.is_conditional,
             ..LocalizedFix::default()
         };
         for (index, mut step) in self.steps.into_iter().enumerate() {

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use tsunagu_convert::{ObjectRef, VolumeRef, name};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    Claim, ClaimRef, ClaimSpec, Command, Eta, Goal, HOSTNAME, Label, Pod, PodId, PodSpec,
-    Requirement, Rule, StorageClass, Taint, TaintEffect, VolumeId, VolumeSpec, WorkloadId,
+    Claim, ClaimRef, ClaimSpec, Command, Eta, Goal, HOSTNAME, Label, Operation, Pod, PodId,
+    PodSpec, Requirement, Rule, StorageClass, Taint, TaintEffect, VolumeId, VolumeSpec, WorkloadId,
     WorkloadKind, WorkloadSpec, World, observed,
 };
 use tsunagu_model::names::Name;
@@ -174,6 +174,9 @@ impl<'a> Simulation<'a> {
         };
         for action in actions {
             simulation.perform(action)?;
+            if let Action::AssignVolume(_) | Action::ReclaimVolume(_) = action.inner() {
+                simulation.bypass_provisioner(action.volume()?);
+            }
         }
         Some(simulation)
     }
@@ -214,6 +217,28 @@ impl<'a> Simulation<'a> {
         self.commands
             .push(Command::Advance(self.world.now() - start));
         met.then_some(())
+    }
+
+    /// Lets a PVC whose provisioning fails bind to the PV that is reserved for it, if that fits. The
+    /// simulator stalls the binding along with the provisioning, but a real cluster does not.
+    fn bypass_provisioner(&mut self, pv: &VolumeRef) -> Option<()> {
+        let claim = pv.claim.find_claim(&self.world)?;
+        let volume = self.world.volume_named(&name(&pv.name)?)?;
+        let provision = Operation::Provision(claim);
+        let blockers = self.world.goal_blockers(Goal::Claim(claim));
+        blockers
+            .iter()
+            .find(|it| it.refs.operation == Some(provision))?;
+
+        let mut repaired = self.world.clone();
+        repaired.apply(&Command::Repair(provision)).ok()?;
+        let binds = |world: &World| {
+            world
+                .claim(claim)
+                .is_some_and(|it| it.volume == Some(volume))
+        };
+        repaired.run_until(SETTLE_TIME, binds).then_some(())?;
+        self.apply(Command::Repair(provision))
     }
 
     /// Simulates one action. Returns `None` if it is rejected or times out.

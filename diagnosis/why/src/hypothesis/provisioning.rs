@@ -95,6 +95,13 @@ impl HypothesisBuilder<'_> {
         if let Some(volume) = non_empty(&claim.volume).or_else(|| rejection?.message.get("volume"))
         {
             self.add_named_volume(id, volume, rejection);
+            // The name may be a misspelling of that of a static PV.
+            if self.observed.volumes.get("", volume).is_none() {
+                let fitting = evidence.index.exact_matches(&claim).into_iter();
+                for other in fitting.take(MAX_NEIGHBORS) {
+                    self.add_matching_volume(id, &other.meta.name);
+                }
+            }
             self.add_possible_failure(Operation::Provision(id), blocked);
             return id;
         }
@@ -219,12 +226,7 @@ impl HypothesisBuilder<'_> {
         }
         // A PVC with a selector can bind only to an existing PV of its own StorageClass. If that
         // class is unknown, so is the diagnosis.
-        if name.is_none()
-            && claim
-                .selector
-                .as_ref()
-                .is_some_and(|selector| !selector.value.is_empty())
-        {
+        if name.is_none() && claim.has_selector() {
             self.hypothesis.unexplored = Some(Question::DefaultClass);
         }
         let name = name

@@ -45,7 +45,8 @@ pub enum Part<'a> {
 /// The parts of an answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Layout<'a> {
-    /// What the reader needs in order to act: the key evidence and the best fix.
+    /// What the reader needs in order to act: the key evidence, the best fix, and the fixes for
+    /// the cases in which that does not apply.
     pub brief: Vec<Part<'a>>,
     /// The reasoning and the other fixes, which are shown on request.
     pub details: Vec<Part<'a>>,
@@ -111,6 +112,7 @@ impl LocalizedDiagnostic {
             let (parts, heading) = match index {
                 0 if is_optional => (&mut layout.brief, Label::OptionalAction),
                 0 => (&mut layout.brief, Label::Fix),
+                _ if fix.is_conditional => (&mut layout.brief, Label::Alternative),
                 _ => (&mut layout.details, Label::Alternative),
             };
             parts.extend([Part::Heading(heading), Part::Fix(index, fix)]);
@@ -127,7 +129,8 @@ impl LocalizedDiagnostic {
     /// Names what [`Layout::details`] contains, as in "1 more fix, and the reasoning".
     #[must_use]
     pub fn details_label(&self, lang: Lang) -> String {
-        match (lang, self.fixes.len().saturating_sub(1)) {
+        let others = self.fixes.iter().skip(1);
+        match (lang, others.filter(|fix| !fix.is_conditional).count()) {
             (Lang::Ja, 0) => "詳細".into(),
             (Lang::Ja, count) => format!("ほかの対処 {count} 件と詳細"),
             (Lang::En, 0) => "Details".into(),

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use tsunagu_catalog::Operation;
 use tsunagu_convert::text::{format_english_list, format_list, format_pods};
 use tsunagu_parser::message::MessageKind;
-use tsunagu_parser::observed::{ClaimStatus, FormatObject, Kind, Observation, non_empty};
+use tsunagu_parser::observed::{ClaimStatus, FormatObject, Kind, Observation, Volume, non_empty};
 
 /// The maximum number of input messages that a merged diagnostic cites.
 const MAX_CITED_MESSAGES: usize = 5;
@@ -49,6 +49,10 @@ struct Problem<'s> {
     storage: Vec<String>,
     /// The PVs of those PVCs that the answer warns about, and that its fix does not take care of.
     at_risk: Vec<&'s str>,
+    /// The [`fix::unused_volumes`] of the diagnosed object.
+    unused: Vec<&'s Volume>,
+    /// Those of the problems that it has absorbed.
+    unused_by_members: Vec<&'s Volume>,
     is_pod: bool,
     is_blocked: bool,
 }
@@ -74,7 +78,7 @@ pub(super) fn group_by_root_cause(
             groups.push(problem);
         }
     }
-    let mut groups: Vec<_> = groups.into_iter().map(|group| group.diagnostic).collect();
+    let mut groups: Vec<_> = groups.into_iter().map(Problem::into_diagnostic).collect();
     groups.iter_mut().for_each(name_members);
     groups
 }
@@ -117,13 +121,24 @@ impl<'s> Problem<'s> {
             other_commands: commands(true),
             storage,
             at_risk,
+            unused: fix::unused_volumes(&evidence.index, &diagnostic.subject()),
+            unused_by_members: Vec::new(),
             is_pod,
             is_blocked: subject.is_some_and(|subject| evidence.is_blocked(subject)),
             diagnostic,
         }
     }
 
-    fn absorb(&mut self, member: Problem<'_>) {
+    /// Returns the diagnostic of a group. Its fix does not warn about the PVs of the other members.
+    fn into_diagnostic(mut self) -> Diagnostic {
+        let is_own = |volume: &Volume| self.unused.iter().any(|it| std::ptr::eq(*it, volume));
+        self.unused_by_members.retain(|volume| !is_own(volume));
+        fix::name_unused_volumes(self.diagnostic, self.unused_by_members)
+    }
+
+    fn absorb(&mut self, member: Problem<'s>) {
+        let unused = member.unused.into_iter().chain(member.unused_by_members);
+        self.unused_by_members.extend(unused);
         if member.diagnostic.namespace == self.diagnostic.namespace {
             self.storage.extend(member.storage);
         }

@@ -67,6 +67,7 @@ impl Check<'_, '_> {
         let losses = effects.persistent_losses();
         let mut cautions = Vec::from_iter(losses.map(|loss| loss.description(namespace)));
         cautions.extend(effects.describe_unused_volumes(namespace));
+        cautions.extend(effects.describe_new_volume());
         cautions.extend(effects.describe_scratch_data(namespace));
         cautions.extend(effects.detached.iter().map(|it| detached_caution(it)));
         if !effects.unretained_sets.is_empty() {
