@@ -4,7 +4,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_playground::{
     Block, CHALLENGES, Challenge, Input, Output, Question, Session, Status, Step,
 };
-use tsunagu_why::{ManualStep, Selection, Target};
+use tsunagu_why::{Cause, ManualStep, Selection, Target};
 
 fn start(name: &str) -> Session {
     Session::start(Challenge::built_in(name).unwrap(), Lang::En).unwrap()
@@ -25,7 +25,15 @@ fn buttons(session: &mut Session) -> Vec<String> {
     let mut blocks: Vec<Block> = serde_json::from_str(&answer).unwrap();
     // The last commands only read.
     blocks.pop();
+    split_off_alternative(&mut blocks);
     commands(blocks, |it| it.skips == 0)
+}
+
+/// Removes and returns the steps that are an alternative to the first fix.
+fn split_off_alternative(blocks: &mut Vec<Block>) -> Option<Block> {
+    let is_heading = |it: &Block| matches!(it, Block::Text(text) if text == "Alternative:");
+    let heading = blocks.iter().position(is_heading)?;
+    blocks.drain(heading..=heading + 1).next_back()
 }
 
 fn commands(blocks: Vec<Block>, is_taken: fn(&Step) -> bool) -> Vec<String> {
@@ -122,6 +130,7 @@ fn why_names_only_commands_that_the_playground_has() {
         let mut blocks: Vec<Block> = serde_json::from_str(&answer).unwrap();
         // The commands that only read are last, but are about the state before the fix.
         blocks.rotate_right(1);
+        while split_off_alternative(&mut blocks).is_some() {}
         for command in commands(blocks, |_| true) {
             let output = run(&mut session, &command);
             if command.contains(" > ") {
@@ -271,4 +280,43 @@ fn why_names_the_lost_zone_and_its_snapshot() {
             "{diagnostic:#?}"
         );
     }
+}
+
+#[test]
+fn why_leads_out_of_a_site_that_does_not_come_back() {
+    let mut session = start("lost-site");
+    let answer = answer(&run(&mut session, "kubectl why").question.unwrap());
+    let mut blocks: Vec<Block> = serde_json::from_str(&answer).unwrap();
+    let alternative = Vec::from_iter(split_off_alternative(&mut blocks));
+    // The last step has no command.
+    assert!(answer.contains("Delete PVC data-db-0, restore"), "{answer}");
+    let restore = [
+        "kubectl scale statefulset db --replicas=0",
+        "kubectl delete pvc data-db-0",
+        "sed s/restore-test/data-db-0/ restore.yaml | kubectl apply -f -",
+        "kubectl scale statefulset db --replicas=1",
+    ];
+    for command in commands(alternative, |_| true)
+        .iter()
+        .map(String::as_str)
+        .chain(restore)
+    {
+        let output = run(&mut session, command);
+        assert_eq!(output.status, Status::Success, "{command}: {}", output.text);
+    }
+    assert!(session.progress().is_solved(), "{answer}");
+}
+
+#[test]
+fn why_ignores_the_events_of_a_deleted_pvc_of_the_same_name() {
+    let claim = "echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}' | k apply -f -";
+    let pod = "echo '{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: nginx, volumeMounts: [{name: v, mountPath: /v}]}], volumes: [{name: v, persistentVolumeClaim: {claimName: a}}]}}' | k apply -f -";
+    let mut session = start("empty");
+    for line in [claim, pod, "k delete pod a", "k delete pvc a", claim] {
+        assert_eq!(run(&mut session, line).status, Status::Success, "{line}");
+    }
+    let question = run(&mut session, "k why pvc a").question.unwrap();
+    let state = tsunagu_parser::read(&question.dump);
+    let diagnostics = tsunagu_why::diagnose_objects(&state, &["pvc/a"], Lang::En).unwrap();
+    assert_eq!(diagnostics.items[0].cause, Cause::WaitsForFirstConsumer);
 }

@@ -70,6 +70,11 @@ impl Check<'_, '_> {
             let position = self.plan.steps.partition_point(is_retain);
             (self.plan.steps).insert(position, Action::Review(unobserved).into());
         }
+        // The step that decides whether the plan applies at all only reads.
+        let is_condition = |step: &PlannedStep| {
+            (step.action.advice()).is_some_and(|it| it.manual == Some(ManualStep::Review))
+        };
+        self.plan.steps.sort_by_key(|step| !is_condition(step));
     }
 
     fn start_workloads_again(&mut self) {
