@@ -30,6 +30,7 @@ mod servers;
 mod storage;
 mod volumes;
 
+pub(crate) use container::references::pod_field;
 pub(crate) use container::{Container, KILLED};
 pub(crate) use domains::ApiState;
 pub use domains::{FailureDomains, Supply};

@@ -5,29 +5,40 @@
 
 mod allocation;
 mod columns;
+mod containers;
 mod fields;
+mod layout;
+mod related;
 mod text;
 
 pub(super) use text::{NONE, align};
 
 use crate::error::Result;
 use crate::json::JsonExt;
-use crate::objects::{ClassExt, ResourceExt, meta};
+use crate::objects::{ClassExt, StorageExt};
 use crate::store::{Kind, Object, Store};
 use crate::template::go;
 use crate::yaml::built_in;
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 use tsunagu_model::time::Millis;
 use tsunagu_printer::age;
 use tsunagu_printer::yaml::parse_timestamp;
 
-/// The templates of `describe.yaml`, with tabs between their columns.
+/// The kinds whose description does not end with their events.
+const WITHOUT_EVENTS: [Kind; 4] = [
+    Kind::LIMIT_RANGE,
+    Kind::NAMESPACE,
+    Kind::QUOTA,
+    Kind::SECRET,
+];
+
+/// The templates of `describe.yaml`, in Go's syntax.
 static TEMPLATES: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
     let mut templates: BTreeMap<String, String> = built_in(include_str!("describe.yaml"));
     for template in templates.values_mut() {
-        *template = template.replace('|', "\t");
+        *template = layout::expand(template);
     }
     templates
 });
@@ -52,24 +63,21 @@ impl Formatter<'_> {
     /// Returns what `kubectl describe` prints for one object.
     pub(super) fn describe(self, object: &Object, events: &[&Object]) -> Result<String> {
         let kind = object.key.kind.name();
-        let head = self.include("metadata", object)?;
-        let body = if TEMPLATES.contains_key(kind) {
+        let mut text = if TEMPLATES.contains_key(kind) {
             self.include(kind, object)?
         } else {
-            self.include(kind, &with_brief_metadata(object))?
+            self.include("unstructured", object)?
         };
-        let events = events.iter().map(|event| Value::clone(event)).collect();
-        let events = self.include("events", &events)?;
-
-        let text = head + &body;
-        Ok(align(&format!("{}\n{events}", text.trim_end_matches('\n'))))
+        if !WITHOUT_EVENTS.contains(&object.key.kind) {
+            let events = events.iter().map(|event| Value::clone(event)).collect();
+            text += &self.include("events", &events)?;
+        }
+        Ok(align(&text))
     }
 
-    /// Fills a template of `describe.yaml`, or lists all fields if it has none of this name. The
-    /// columns are not [aligned](align) yet.
+    /// Fills a template of `describe.yaml`. The columns are not [aligned](align) yet.
     pub(super) fn include(self, name: &str, subject: &Value) -> Result<String> {
-        let template = TEMPLATES.get(name).map_or("{{fields .}}\n", String::as_str);
-        self.render(template, subject)
+        self.render(&TEMPLATES[name], subject)
     }
 
     fn render(self, template: &str, subject: &Value) -> Result<String> {
@@ -85,37 +93,53 @@ impl Formatter<'_> {
         Some(match name {
             "age" => self.age(first.text(""), second.text("")).into(),
             "allocation" => allocation::allocation(self.store, first.text("")),
+            "annotations" => fields::annotations(first).into(),
             // In `describe.yaml`, the character itself separates columns.
             "bar" => "|".into(),
-            "containers" => {
-                let subject = json!({"containers": first, "statuses": second});
-                self.include(name, &subject).ok()?.into()
-            }
+            "className" => first.class_name().into(),
             "count" => text::count_fields(first, second).into(),
+            "date" => text::date(first.text("")).into(),
             "decodedSize" => text::decoded_size(first.text("")).into(),
             "endpoints" => columns::endpoints(first).into(),
             "fields" => fields::all(first).into(),
+            // The label of a list is on the line of the item with the index 0.
+            "first" => {
+                if first == 0 {
+                    second.clone()
+                } else {
+                    Value::Null
+                }
+            }
             "firstLine" => text::first_line(first.text("")).into(),
+            "inColumn" => text::in_column(first.text("")).into(),
+            "inPod" => containers::in_pod(first, second),
             "include" => self.include(first.text(""), second).ok()?.into(),
             "indent" => text::indent(first.count("") as usize, second.text("")).into(),
             "isDefault" => first.is_default_class().into(),
             "jobStatus" => columns::job_status(first).into(),
+            "join" => text::entries(first, "").join(second.text("")).into(),
             "lines" => text::lines(first, second.text("")).into(),
             "list" => text::list(first, second.as_str()).into(),
             "lower" => first.text("").to_lowercase().into(),
+            "metadataField" => containers::metadata_field(first, second).into(),
             "modes" => columns::access_modes(first.items("")).into(),
             "nodeRoles" => columns::node_roles(first).into(),
             "nodeStatus" => columns::node_status(first).into(),
-            "objects" => self.objects(Kind::new(first.text(""))?, second.text("")),
+            "objects" => related::objects(self.store, Kind::new(first.text(""))?, second.text("")),
             "phase" => columns::phase(first).into(),
             "podReady" => columns::pod_readiness(first).into(),
             "podRestarts" => columns::pod_restarts(first, self.now).into(),
             "podStatus" => columns::pod_status(first).into(),
-            "pods" => self.pods_using(first),
+            "pods" => related::pods_using(self.store, first),
+            "podsIn" => related::count_pods(self.store, first, second.text("")).into(),
             "quotaUsage" if second == true => columns::quota_limits(first).into(),
             "quotaUsage" => columns::quota_requests(first).into(),
+            "readyEndpoints" => related::ready_endpoints(self.store, first, second.text("")).into(),
+            "replicaSets" => related::replica_sets(self.store, first),
+            "resourceField" => containers::resource_field(first, second).into(),
             "resourceNames" => fields::resource_names(first),
-            "source" => fields::volume_source(first).into(),
+            "selector" => fields::selector(first).into(),
+            "sortBy" => text::sort_by(first, second.as_str()),
             "title" => text::title(&go::format(first)).into(),
             _ => return None,
         })
@@ -127,34 +151,11 @@ impl Formatter<'_> {
         let Some(start) = parse_timestamp(start) else {
             return String::new();
         };
-        age(parse_timestamp(end).unwrap_or(self.now) - start)
+        let end = parse_timestamp(end).unwrap_or(self.now);
+        if start > end + Millis::secs(1) {
+            // kubectl says this of a pod that is still within its grace period.
+            return "<invalid>".into();
+        }
+        age(end - start)
     }
-
-    /// Returns the manifests of a kind in a namespace, as a list.
-    fn objects(self, kind: Kind, namespace: &str) -> Value {
-        let objects = self.store.list_in(kind, namespace);
-        objects.map(|object| Value::clone(object)).collect()
-    }
-
-    /// Returns the names of the pods that mount a PVC, as a list.
-    fn pods_using(self, claim: &Value) -> Value {
-        let key = Kind::CLAIM.key(claim.namespace(), claim.name());
-        self.store
-            .list(Kind::POD)
-            .filter(|pod| pod.claims().any(|(_, mounted)| mounted == key))
-            .map(|pod| &*pod.key.name)
-            .collect()
-    }
-}
-
-/// Returns a manifest with only the metadata that is shown when it is described field by field.
-fn with_brief_metadata(object: &Object) -> Value {
-    let metadata = json!({
-        "creationTimestamp": object.at(meta::CREATION_TIMESTAMP),
-        "finalizers": object.at(meta::FINALIZERS),
-        "uid": object.uid(),
-    });
-    let mut manifest = Value::clone(object);
-    manifest.set("/metadata", metadata);
-    manifest
 }

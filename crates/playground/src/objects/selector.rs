@@ -37,7 +37,7 @@ pub(crate) fn has_labels(manifest: &Value, mapping: &Value) -> bool {
 }
 
 /// Converts `matchExpressions`. Validation has rejected those with an unknown operator.
-fn expressions(selector: &Value) -> impl Iterator<Item = Requirement> {
+pub(crate) fn expressions(selector: &Value) -> impl Iterator<Item = Requirement> {
     let expressions = selector.items("/matchExpressions").iter();
     expressions.filter_map(|expression| {
         let mut operators = Operator::ALL.into_iter();

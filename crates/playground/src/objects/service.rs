@@ -12,6 +12,9 @@ pub(crate) const HEALTH_PORT: &str = "/spec/healthCheckNodePort";
 pub(crate) const TRAFFIC_POLICY: &str = "/spec/externalTrafficPolicy";
 pub(crate) const INGRESS: &str = "/status/loadBalancer/ingress";
 
+/// The key of the label by which an EndpointSlice names its Service.
+pub(crate) const NAME_LABEL: &str = "kubernetes.io/service-name";
+
 /// Reads a Service.
 pub(crate) trait ServiceExt: ResourceExt {
     /// Returns `ClusterIP`, `NodePort`, `LoadBalancer` or `ExternalName`.

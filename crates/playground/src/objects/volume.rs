@@ -17,15 +17,15 @@ pub(crate) const CSI_ATTRIBUTES: &str = "/spec/csi/volumeAttributes";
 pub(crate) const PROVISIONED_BY: &str = "pv.kubernetes.io/provisioned-by";
 
 /// A kind of disk that Kubernetes once handled itself, and now hands over to a CSI driver.
-pub(crate) struct MigratedDisk {
+struct MigratedDisk {
     /// Its field in the spec of a PV.
-    pub(crate) field: &'static str,
+    field: &'static str,
     /// The field in that which identifies the disk.
     id_field: &'static str,
     driver: &'static str,
 }
 
-pub(crate) const MIGRATED_DISKS: [MigratedDisk; 4] = [
+const MIGRATED_DISKS: [MigratedDisk; 4] = [
     MigratedDisk {
         field: "awsElasticBlockStore",
         id_field: "volumeID",

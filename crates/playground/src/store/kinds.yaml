@@ -201,7 +201,7 @@ Deployment:
   wide: &wide
     - &containers CONTAINERS=list .spec.template.spec.containers "name"
     - &images IMAGES=list .spec.template.spec.containers "image"
-    - SELECTOR=list .spec.selector.matchLabels
+    - SELECTOR=selector .spec.selector
 
 StatefulSet:
   apiVersion: apps/v1
@@ -409,5 +409,5 @@ Role: {apiVersion: &rbac rbac.authorization.k8s.io/v1, names: [roles]}
 RoleBinding: {apiVersion: *rbac, names: [rolebindings], updates: &binding {/roleRef: {forbidden: 'roleRef: Invalid value: {}: cannot change roleRef'}}}
 ClusterRole: {apiVersion: *rbac, names: [clusterroles], isClusterScoped: true}
 ClusterRoleBinding: {apiVersion: *rbac, names: [clusterrolebindings], isClusterScoped: true, updates: *binding}
-Ingress: {apiVersion: networking.k8s.io/v1, names: [ingresses, ing]}
+Ingress: {apiVersion: networking.k8s.io/v1, names: [ingresses, ing], hasGeneration: true}
 Lease: {apiVersion: coordination.k8s.io/v1, names: [leases]}

@@ -2,7 +2,7 @@
 //!
 //! Source: Kubernetes v1.34 `pkg/printers/internalversion/printers.go`.
 
-use super::text::{NONE, or_none};
+use super::text::{NONE, abridge, or_none};
 use crate::json::{JsonExt, plain};
 use crate::objects::{ContainerExt, NodeExt, PodExt, PodSpecExt, ResourceExt, meta};
 use serde_json::Value;
@@ -67,7 +67,6 @@ pub(super) fn node_status(node: &Value) -> String {
 
 /// Returns the ENDPOINTS of an Endpoints or an EndpointSlice.
 pub(super) fn endpoints(object: &Value) -> String {
-    const SHOWN: usize = 3;
     let of_slice = object.items("/endpoints").iter();
     let mut addresses: Vec<String> = of_slice
         .map(|endpoint| endpoint.text("/addresses/0").into())
@@ -78,11 +77,7 @@ pub(super) fn endpoints(object: &Value) -> String {
     match addresses.len() {
         0 if object["kind"] == "EndpointSlice" => "<unset>".into(),
         0 if subsets.is_null() => NONE.into(),
-        ..=SHOWN => addresses.join(","),
-        count => {
-            let shown = addresses[..SHOWN].join(",");
-            format!("{shown} + {} more...", count - SHOWN)
-        }
+        _ => abridge(&addresses),
     }
 }
 

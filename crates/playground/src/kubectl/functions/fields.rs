@@ -2,52 +2,21 @@
 //!
 //! Source: kubectl v1.34 `pkg/describe`.
 
-use super::text::{entries, title};
+use super::text::{entries, in_column, or_none, title};
 use crate::json::{JsonExt, plain};
-use crate::objects::volume::MIGRATED_DISKS;
+use crate::objects::meta;
+use crate::objects::selector::expressions;
 use serde_json::Value;
 use std::collections::BTreeSet;
+use tsunagu_model::cluster::{Operator, Requirement};
 
-/// The fields that can be the source of a volume, each with its `Type`.
-const SOURCE_TYPES: [(&str, &str); 11] = [
-    ("configMap", "ConfigMap (a volume populated by a ConfigMap)"),
-    (
-        "csi",
-        "CSI (a Container Storage Interface (CSI) volume source)",
-    ),
-    (
-        "downwardAPI",
-        "DownwardAPI (a volume populated by information about the pod)",
-    ),
-    (
-        "emptyDir",
-        "EmptyDir (a temporary directory that shares a pod's lifetime)",
-    ),
-    (
-        "ephemeral",
-        "EphemeralVolume (an inline specification for a volume that gets created and deleted with \
-         the pod)",
-    ),
-    ("hostPath", "HostPath (bare host directory volume)"),
-    (
-        "local",
-        "LocalVolume (a persistent volume backed by local storage on a node)",
-    ),
-    ("nfs", "NFS (an NFS mount that lasts the lifetime of a pod)"),
-    (
-        "persistentVolumeClaim",
-        "PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)",
-    ),
-    (
-        "projected",
-        "Projected (a volume that contains injected data from multiple sources)",
-    ),
-    ("secret", "Secret (a volume populated by a Secret)"),
-];
-
-/// Describes any mapping, with a line for each field and nested ones indented.
-pub(super) fn all(mapping: &Value) -> String {
-    field_lines(mapping).join("\n")
+/// Describes a manifest with a line for each field, apart from those that head every description.
+pub(super) fn all(manifest: &Value) -> String {
+    let mut rest = manifest.clone();
+    for field in [meta::NAME, meta::NAMESPACE, meta::LABELS, meta::ANNOTATIONS] {
+        rest.set(field, Value::Null);
+    }
+    field_lines(&rest).join("\n")
 }
 
 fn field_lines(mapping: &Value) -> Vec<String> {
@@ -90,44 +59,50 @@ fn label(name: &str) -> String {
     title(&words).replace("Api ", "API ").replace("Uid", "UID")
 }
 
-/// Describes the source in the spec of a PV or in a pod's volume. An unknown one is empty.
-pub(super) fn volume_source(spec: &Value) -> String {
-    for (field, description) in SOURCE_TYPES {
-        if spec[field].is_object() {
-            let details = source_details(field, &spec[field]);
-            return format!("Type:\t{description}{details}");
+/// Lists the annotations of a manifest in one column, apart from that of `kubectl apply`. One that
+/// is long or has several lines starts below its key.
+pub(super) fn annotations(manifest: &Value) -> String {
+    const MAX_LENGTH: usize = 140;
+    let mut lines = Vec::new();
+    for (key, value) in manifest.fields(meta::ANNOTATIONS) {
+        let value = value.text("").trim_end_matches('\n');
+        if key.ends_with("/last-applied-configuration") {
+            continue;
+        } else if key.len() + value.len() + 2 > MAX_LENGTH || value.contains('\n') {
+            lines.push(format!("{key}:"));
+            lines.extend(value.lines().map(|line| format!("  {line}")));
+        } else {
+            lines.push(format!("{key}: {value}"));
         }
     }
-    for field in MIGRATED_DISKS.map(|disk| disk.field) {
-        if spec[field].is_object() {
-            return format!("Type:\t{}\n{}", title(field), all(&spec[field]));
-        }
-    }
-    String::new()
+    or_none(in_column(&lines.join("\n")))
 }
 
-/// Returns the lines below the `Type` of a source, each after a newline.
-fn source_details(field: &str, source: &Value) -> String {
-    let mut text = String::new();
-    for (name, setting) in source.fields("") {
-        let is_scalar = !setting.is_object() && !setting.is_array();
-        if is_scalar && name != "defaultMode" && name != "readOnly" {
-            // `type` becomes `HostPathType`, and `fsType` becomes `FSType`.
-            let label = title(name)
-                .replace("Type", "HostPathType")
-                .replace("FsHostPath", "FS");
-            text += &format!("\n{label}:\t{}", plain(setting));
-        }
-    }
+/// Formats a `LabelSelector` as the argument of `-l`, or as `<none>`.
+pub(super) fn selector(selector: &Value) -> String {
+    let mut terms = entries(&selector["matchLabels"], "=");
+    terms.extend(expressions(selector).map(selector_term));
+    terms.sort_by_cached_key(|term| term.replace(['=', '!'], " ").trim_start().to_owned());
+    or_none(terms.join(","))
+}
 
-    if matches!(field, "csi" | "nfs" | "persistentVolumeClaim") {
-        text += &format!("\nReadOnly:\t{}", source["readOnly"] == true);
+fn selector_term(
+    Requirement {
+        key,
+        operator,
+        mut values,
+    }: Requirement,
+) -> String {
+    values.sort();
+    match operator {
+        Operator::Exists => key.to_string(),
+        Operator::DoesNotExist => format!("!{key}"),
+        _ => format!(
+            "{key} {} ({})",
+            operator.as_str().to_lowercase(),
+            values.join(",")
+        ),
     }
-    if let Some(attributes) = source.get("volumeAttributes") {
-        let attributes = entries(attributes, "=").join("\n\t");
-        text += &format!("\nVolumeAttributes:\t{attributes}");
-    }
-    text
 }
 
 /// Returns the resources for which an item of a LimitRange has any bound, as a sorted list.

@@ -1,6 +1,7 @@
 //! The template functions that lay out text, whichever kind it comes from.
 
 use crate::json::{JsonExt, plain};
+use jiff::civil::DateTime;
 use serde_json::Value;
 use std::io::Write;
 use tabwriter::TabWriter;
@@ -25,7 +26,7 @@ pub(crate) fn align(text: &str) -> String {
 
 /// Returns the [`entries`] of a value below each other in one column, or `<none>`.
 pub(super) fn lines(collection: &Value, separator: &str) -> String {
-    or_none(entries(collection, separator).join("\n\t"))
+    or_none(in_column(&entries(collection, separator).join("\n")))
 }
 
 /// Returns the [`entries`] of a value, or a `field` of each of its elements, with commas between
@@ -42,12 +43,11 @@ pub(super) fn list(collection: &Value, field: Option<&str>) -> String {
 }
 
 /// Returns the pairs of a mapping with `separator` in each, the elements of a list, or a lone
-/// string. The annotation of `kubectl apply` is left out.
+/// string.
 pub(super) fn entries(collection: &Value, separator: &str) -> Vec<String> {
     match collection {
         Value::Object(fields) => fields
             .iter()
-            .filter(|(key, _)| !key.ends_with("/last-applied-configuration"))
             .map(|(key, field)| format!("{key}{separator}{}", plain(field)))
             .collect(),
         Value::Array(elements) => elements.iter().map(plain).collect(),
@@ -78,11 +78,48 @@ pub(super) fn first_line(text: &str) -> String {
     }
 }
 
-/// Puts this many spaces before each line, and drops the last newline.
+/// Keeps the further lines of a text in the column of its first.
+pub(super) fn in_column(text: &str) -> String {
+    text.replace('\n', "\n\t")
+}
+
+/// Puts this many spaces before each line, and a newline after it.
 pub(super) fn indent(spaces: usize, text: &str) -> String {
     let margin = " ".repeat(spaces);
-    let lines: Vec<_> = text.lines().map(|line| format!("{margin}{line}")).collect();
-    lines.join("\n")
+    text.lines()
+        .map(|line| format!("{margin}{line}\n"))
+        .collect()
+}
+
+/// Returns the first few addresses with commas between them, and how many more there are.
+pub(super) fn abridge(addresses: &[String]) -> String {
+    const SHOWN: usize = 3;
+    match addresses.split_at_checked(SHOWN) {
+        Some((shown, rest @ [_, ..])) => format!("{} + {} more...", shown.join(","), rest.len()),
+        _ => addresses.join(","),
+    }
+}
+
+/// Sorts a list by a field of its elements, or by the elements themselves. Equal ones keep their
+/// order.
+pub(super) fn sort_by(list: &Value, field: Option<&str>) -> Value {
+    let mut elements = list.items("").to_vec();
+    elements.sort_by_cached_key(|element| {
+        field
+            .map_or(element, |name| &element[name])
+            .text("")
+            .to_owned()
+    });
+    elements.into()
+}
+
+/// Formats a timestamp as in `Mon, 02 Jan 2006 15:04:05 +0000`. A missing one is Go's zero time.
+pub(super) fn date(timestamp: &str) -> String {
+    let time = timestamp
+        .trim_end_matches('Z')
+        .parse()
+        .unwrap_or(DateTime::constant(1, 1, 1, 0, 0, 0, 0));
+    time.strftime("%a, %d %b %Y %H:%M:%S +0000").to_string()
 }
 
 /// Capitalizes the first letter.

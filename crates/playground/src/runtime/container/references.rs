@@ -61,7 +61,7 @@ pub(in crate::runtime) fn entries(
 
 /// Resolves a `fieldRef` such as `metadata.labels['app']`. A whole mapping has a line for each
 /// entry.
-pub(in crate::runtime) fn pod_field(pod: &Object, reference: &Value) -> String {
+pub(crate) fn pod_field(pod: &Value, reference: &Value) -> String {
     let path = reference.text("/fieldPath");
     let at = |path: &str| pod.at(&format!("/{}", path.replace('.', "/")));
     let value = match path.split_once('[') {
