@@ -70,11 +70,17 @@ impl Error {
         word: &str,
         candidates: impl IntoIterator<Item = &'c str>,
     ) -> Error {
-        match (self, nearest(word, candidates)) {
-            (Error::Failed(message), Some(name)) if name != word => {
-                Error::Typo(message, name.into())
-            }
-            (error, _) => error,
+        match nearest(word, candidates) {
+            Some(name) if name != word => self.meaning(name),
+            _ => self,
+        }
+    }
+
+    /// Adds what was probably meant to a failure that has no suggestion yet.
+    pub(crate) fn meaning(self, meant: impl Into<String>) -> Error {
+        match self {
+            Error::Failed(message) => Error::Typo(message, meant.into()),
+            error => error,
         }
     }
 

@@ -4,6 +4,7 @@
 //! words of kubectl and of Cobra, its parser of arguments.
 
 use crate::error::Error;
+use crate::store::Kind;
 use crate::yaml::built_in;
 use clap::Command;
 use std::collections::BTreeMap;
@@ -29,25 +30,35 @@ pub(crate) fn unknown_argument(command: &Command, path: &str, word: &str) -> Err
         real.extend(real_names("options"));
     }
     let may_be_valid = match word.strip_prefix('-') {
-        // clap splits `-i=true` and a negative number into letters.
-        Some(letter) => letter == "=" || letter.parse::<u8>().is_ok(),
+        // clap splits a negative number into letters.
+        Some(letter) => letter.parse::<u8>().is_ok(),
         // The real command may take more operands.
         None => command.get_positionals().next().is_some(),
     };
     if may_be_valid || real.contains(&word) {
         return Error::not_simulated(format!("{path} {word}"));
     }
+    let error = Error::client(unknown_argument_message(path, word));
+    // kubectl has no subcommand for this kind, which therefore needs a manifest.
+    if path == "kubectl create" && Kind::parse(word).is_ok() {
+        return error.meaning("kubectl create -f FILE");
+    }
 
-    let flags: Vec<_> = command
-        .get_arguments()
-        .filter_map(|argument| Some(format!("--{}", argument.get_long()?)))
-        .collect();
+    let flags: Vec<_> = long_flags(command).collect();
     let candidates = command
         .get_subcommands()
         .flat_map(|verb| verb.get_all_aliases().chain([verb.get_name()]))
         .chain(flags.iter().map(String::as_str))
         .chain(real);
-    Error::client(unknown_argument_message(path, word)).suggest(word, candidates)
+    error.suggest(word, candidates)
+}
+
+/// Returns the flags of a command, each with its two dashes.
+pub(crate) fn long_flags(command: &Command) -> impl Iterator<Item = String> {
+    command
+        .get_arguments()
+        .filter(|argument| !argument.is_hide_set())
+        .filter_map(|argument| Some(format!("--{}", argument.get_long()?)))
 }
 
 /// Rejects the value of a flag of kubectl that takes only a few. A flag that is not listed here
@@ -61,15 +72,21 @@ pub(crate) fn unknown_value(flag: &str, value: &str) -> Error {
             ),
         ),
         "--dry-run" => (
-            "client none server",
+            "client false none server true",
             format!(r#"Invalid dry-run value ({value}). Must be "none", "server", or "client"."#),
+        ),
+        "--validate" => (
+            "ignore strict warn",
+            format!(
+                r#"invalid - validate option "{value}"; must be one of: strict (or true), warn, ignore (or false)"#
+            ),
         ),
         "--type" => (
             "json merge strategic",
             format!(r#"--type must be one of [json merge strategic], not "{value}""#),
         ),
         _ => (
-            "true false t f 1 0",
+            "true false",
             format!(
                 r#"invalid argument "{value}" for "{flag}" flag: strconv.ParseBool: parsing "{value}": invalid syntax"#
             ),

@@ -11,12 +11,14 @@ kubectl create configmap: --append-hash
 kubectl create job: --from
 kubectl create secret: docker-registry tls
 kubectl create secret generic: --append-hash --type
-kubectl expose: --cluster-ip --external-ip --labels --load-balancer-ip --override-type --overrides --protocol
-  --save-config --session-affinity
+kubectl expose: --cluster-ip --external-ip -f --filename -l --labels --load-balancer-ip --override-type --overrides --protocol
+  -R --recursive --save-config --selector --session-affinity
 kubectl run: --annotations --cascade --expose -f --filename --force --grace-period --leave-stdin-open
   --override-type --pod-running-timeout --privileged -R --recursive --save-config --timeout --wait
 kubectl set: env resources selector serviceaccount subject
+kubectl set env: -e --env --from --keys --list --local --overwrite --prefix --resolve
 kubectl set image: --local
+kubectl taint: --dry-run -o --output
 kubectl explain: --api-version -o --output
 kubectl get: --chunk-size --output-watch-events --raw --server-print --show-kind --subresource --watch-only
 kubectl edit: -o --output --output-patch --save-config --subresource --windows-line-endings

@@ -4,7 +4,7 @@
 //! Source: kubectl v1.34 `pkg/cmd`. `typos.yaml` lists the real verbs and flags that are missing
 //! here, which are refused as not simulated.
 
-use clap::{ArgAction, Args, Parser, Subcommand, ValueEnum};
+use clap::{Arg, Args, Command, Parser, Subcommand, ValueEnum};
 use tsunagu_manifests::parse_age;
 use tsunagu_manifests::selector::LabelSelector;
 use tsunagu_model::time::Millis;
@@ -26,8 +26,10 @@ pub(crate) struct KubectlLine {
 #[derive(Subcommand)]
 pub(crate) enum KubectlCommand {
     /// List objects
+    #[command(mut_args = without("all"))]
     Get(Get),
     /// Show objects with their events
+    #[command(mut_args = without("all field-selector ignore-not-found"))]
     Describe(Targets),
     /// List events
     Events {
@@ -42,8 +44,10 @@ pub(crate) enum KubectlCommand {
         all_namespaces: bool,
     },
     /// Explain what is stuck, and how to fix it
+    #[command(mut_args = without("all filename ignore-not-found kustomize recursive"))]
     Why(Targets),
     /// Create or update the objects in files
+    #[command(mut_args = without("save-config"))]
     Apply(Manifests),
     /// Show what apply would change
     Diff(Sources),
@@ -56,6 +60,7 @@ pub(crate) enum KubectlCommand {
         generator: Option<CreateCommand>,
     },
     /// Replace objects with those in files
+    #[command(mut_args = without("record"))]
     Replace {
         #[command(flatten)]
         manifests: Manifests,
@@ -66,21 +71,29 @@ pub(crate) enum KubectlCommand {
     /// Create a pod
     Run(Run),
     /// Create a Service for a pod or a workload
+    #[command(mut_args = without("all all-namespaces field-selector ignore-not-found selector"))]
+    #[command(mut_args = without("filename kustomize recursive"))]
     Expose(Expose),
     /// Change objects in the editor, or with $KUBE_EDITOR
+    #[command(mut_args = without("all all-namespaces field-selector ignore-not-found selector"))]
     Edit(Targets),
     /// Change fields of an object
+    #[command(mut_args = without("all all-namespaces field-selector ignore-not-found selector"))]
     Patch(Patch),
     /// Set KEY=VALUE or remove KEY- in the labels
+    #[command(mut_args = without("ignore-not-found"))]
     Label(Changes),
     /// Set KEY=VALUE or remove KEY- in the annotations
+    #[command(mut_args = without("ignore-not-found"))]
     Annotate(Changes),
     /// Change the containers of a pod or a workload
     #[command(subcommand)]
+    #[command(mut_subcommands = each_without("all-namespaces field-selector ignore-not-found overwrite"))]
     Set(Set),
     /// Delete objects
     Delete(Delete),
     /// Set the number of replicas
+    #[command(mut_args = without("all-namespaces field-selector ignore-not-found"))]
     Scale {
         #[command(flatten)]
         targets: Targets,
@@ -90,8 +103,10 @@ pub(crate) enum KubectlCommand {
     },
     /// Restart, pause, watch, list or undo rollouts
     #[command(subcommand)]
+    #[command(mut_subcommands = each_without("all all-namespaces field-selector ignore-not-found"))]
     Rollout(RolloutCommand),
     /// Wait for objects
+    #[command(mut_args = without("ignore-not-found kustomize"))]
     Wait {
         #[command(flatten)]
         targets: Targets,
@@ -131,6 +146,8 @@ pub(crate) enum KubectlCommand {
     /// Cordon nodes and evict their pods
     Drain(Drain),
     /// Add KEY=VALUE:EFFECT to nodes, or remove KEY-
+    #[command(mut_args = without("all-namespaces field-selector ignore-not-found"))]
+    #[command(mut_args = without("dry-run filename kustomize output record recursive"))]
     Taint(Changes),
     /// Show the context, or change its namespace
     #[command(subcommand)]
@@ -143,8 +160,15 @@ pub(crate) enum KubectlCommand {
         #[arg(long)]
         recursive: bool,
     },
+    /// Fail to show resource usage, because there is no metrics server
+    #[command(subcommand)]
+    Top(Top),
     /// List the simulated kinds
-    ApiResources,
+    ApiResources {
+        /// Only those with or without a namespace
+        #[arg(long)]
+        namespaced: Option<bool>,
+    },
     /// Print the address of the control plane
     ClusterInfo,
     /// Print the simulated version
@@ -191,7 +215,7 @@ pub(crate) struct Targets {
     #[arg(short = 'A', long)]
     pub(crate) all_namespaces: bool,
     /// All objects of the types
-    #[arg(long, conflicts_with = "selector")]
+    #[arg(long)]
     pub(crate) all: bool,
     /// Do not fail if an object is missing
     #[arg(long)]
@@ -208,7 +232,7 @@ pub(crate) struct Sending {
     #[arg(short, long, global = true)]
     pub(crate) output: Option<String>,
     /// Note the command line in the rollout history
-    #[arg(long, global = true)]
+    #[arg(long)]
     pub(crate) record: bool,
 }
 
@@ -225,8 +249,21 @@ pub(crate) struct Manifests {
     /// Keep the manifest for a later `apply`
     #[arg(long, global = true)]
     pub(crate) save_config: bool,
+    /// What an unknown field does
+    #[arg(long, require_equals = true, num_args = 0..=1)]
+    #[arg(default_value = "strict", default_missing_value = "strict")]
+    pub(crate) validate: FieldValidation,
     #[command(flatten)]
     pub(crate) sending: Sending,
+}
+
+#[derive(Clone, Copy, PartialEq, ValueEnum)]
+pub(crate) enum FieldValidation {
+    #[value(alias = "true")]
+    Strict,
+    Warn,
+    #[value(alias = "false")]
+    Ignore,
 }
 
 #[derive(Args, Default)]
@@ -265,7 +302,7 @@ pub(crate) enum CreateCommand {
     #[command(alias = "cm")]
     Configmap(Entries),
     /// Create a CronJob
-    #[command(alias = "cj")]
+    #[command(alias = "cj", mut_args = without("port"))]
     Cronjob {
         #[command(flatten)]
         container: NewContainer,
@@ -287,6 +324,7 @@ pub(crate) enum CreateCommand {
     },
     /// Create a Job
     #[command(mut_arg("image", |image| image.required(false).default_value("").hide_default_value(true)))]
+    #[command(mut_args = without("port"))]
     Job {
         #[command(flatten)]
         container: NewContainer,
@@ -528,6 +566,32 @@ pub(crate) struct Changes {
 pub(crate) enum Set {
     /// Set CONTAINER=IMAGE
     Image(Changes),
+    /// Set NAME=VALUE or remove NAME- in the environment
+    #[command(mut_args = without("record"))]
+    Env {
+        #[command(flatten)]
+        changes: Changes,
+        /// The container, if not all
+        #[arg(short, long, default_value = "*", hide_default_value = true)]
+        containers: String,
+    },
+}
+
+#[derive(Subcommand)]
+pub(crate) enum Top {
+    /// That of nodes
+    #[command(aliases = ["nodes", "no"])]
+    Node(Unread),
+    /// That of pods
+    #[command(aliases = ["pods", "po"])]
+    Pod(Unread),
+}
+
+#[derive(Args)]
+pub(crate) struct Unread {
+    /// Names and flags, which make no difference
+    #[arg(allow_hyphen_values = true)]
+    arguments: Vec<String>,
 }
 
 #[derive(Args)]
@@ -548,8 +612,7 @@ pub(crate) struct Delete {
     #[arg(value_parser = ["background", "foreground", "orphan", "true", "false"])]
     pub(crate) cascade: Option<String>,
     /// Whether to wait until the objects are gone
-    #[arg(long, action = ArgAction::Set, require_equals = true, num_args = 0..=1)]
-    #[arg(default_value = "true", default_missing_value = "true")]
+    #[arg(long, default_value = "true")]
     pub(crate) wait: bool,
     /// How long to wait
     #[arg(long, value_parser = duration)]
@@ -583,8 +646,7 @@ pub(crate) enum RolloutCommand {
         #[arg(long, value_parser = duration)]
         timeout: Option<Millis>,
         /// Whether to wait
-        #[arg(short, long, action = ArgAction::Set, require_equals = true, num_args = 0..=1)]
-        #[arg(default_value = "true", default_missing_value = "true")]
+        #[arg(short, long, default_value = "true")]
         watch: bool,
     },
     /// Return to the previous pod template
@@ -651,6 +713,23 @@ pub(crate) enum Config {
         #[arg(long)]
         current: bool,
     },
+}
+
+/// Takes flags away from a verb that shares a struct with others, but that does not have all of its
+/// flags in kubectl or does not act on them here. Parsing rejects every flag that is hidden.
+pub(super) fn without(flags: &'static str) -> impl Fn(Arg) -> Arg {
+    move |argument| {
+        let is_listed = flags
+            .split(' ')
+            .any(|flag| argument.get_long() == Some(flag));
+        let is_hidden = is_listed || argument.is_hide_set();
+        argument.hide(is_hidden)
+    }
+}
+
+/// Does the same for each subcommand of a verb.
+fn each_without(flags: &'static str) -> impl Fn(Command) -> Command {
+    move |subcommand| subcommand.mut_args(without(flags))
 }
 
 /// Parses a number of seconds, or a duration such as `1m30s`.

@@ -5,10 +5,10 @@
 use super::args::Sources;
 use super::{Kubectl, downloads};
 use crate::error::{Error, Result, check_size};
+use crate::json::JsonExt;
 use crate::limits;
-use crate::store::Key;
-use crate::store::validate::parse_manifests;
-use serde_json::Value;
+use crate::objects::meta;
+use crate::store::validate::{FileObject, Validation, read_objects};
 use tsunagu_shell::{Errno, Files};
 
 impl Kubectl<'_, '_> {
@@ -16,15 +16,21 @@ impl Kubectl<'_, '_> {
     pub(super) fn read_required_manifests(
         &mut self,
         sources: &Sources,
-    ) -> Result<Vec<(Key, Value)>> {
+        validation: Validation,
+    ) -> Result<Vec<Result<FileObject>>> {
         if sources.is_empty() {
             return Err(Error::client("must specify one of -f and -k"));
         }
-        self.read_manifests(sources)
+        self.read_manifests(sources, validation)
     }
 
-    /// Returns the objects in the arguments of `-f` or `-k`, if there are any.
-    pub(super) fn read_manifests(&mut self, sources: &Sources) -> Result<Vec<(Key, Value)>> {
+    /// Returns the objects in the arguments of `-f` or `-k`, with an error in place of each that
+    /// cannot be read. Only a file that cannot be opened fails the whole call.
+    pub(super) fn read_manifests(
+        &mut self,
+        sources: &Sources,
+        validation: Validation,
+    ) -> Result<Vec<Result<FileObject>>> {
         if let Some(directory) = &sources.kustomize {
             if !sources.filename.is_empty() {
                 return Err(Error::client("only one of -f or -k can be specified"));
@@ -32,7 +38,8 @@ impl Kubectl<'_, '_> {
             if sources.recursive {
                 return Err(Error::client("the -k flag can't be used with -f or -R"));
             }
-            return self.kustomize(directory);
+            let text = self.kustomize(directory)?;
+            return Ok(self.objects_in(directory, &text, validation));
         }
 
         let mut objects = Vec::new();
@@ -44,11 +51,43 @@ impl Kubectl<'_, '_> {
                 check_size("-f", bytes, limits::FILE_BYTES)?;
 
                 let name = if path == "-" { "STDIN" } else { &path };
-                let flag = self.namespace.as_deref();
-                objects.extend(parse_manifests(name, &text, flag, self.namespace())?);
+                objects.extend(self.objects_in(name, &text, validation));
             }
         }
         Ok(objects)
+    }
+
+    /// Returns the objects in the text of a file. An error that repeats is there only once.
+    fn objects_in(
+        &self,
+        file: &str,
+        text: &str,
+        validation: Validation,
+    ) -> Vec<Result<FileObject>> {
+        let mut objects: Vec<_> = read_objects(file, text, self.namespace(), validation)
+            .into_iter()
+            .map(|object| self.with_namespace(object?))
+            .collect();
+        objects.dedup_by(|later, earlier| {
+            matches!((later, earlier), (Err(Error::Failed(a)), Err(Error::Failed(b))) if a == b)
+        });
+        objects
+    }
+
+    /// Writes the namespace of an object into its manifest. Rejects one that contradicts `-n`.
+    fn with_namespace(&self, mut object: FileObject) -> Result<FileObject> {
+        let own = &*object.key.namespace;
+        match self.namespace.as_deref() {
+            _ if !object.key.kind.is_namespaced() => {}
+            Some(flag) if flag != own => {
+                return Err(Error::client(format!(
+                    "the namespace from the provided object \"{own}\" does not match the namespace \
+                     \"{flag}\". You must pass '--namespace={own}' to perform this operation."
+                )));
+            }
+            _ => object.manifest.set(meta::NAMESPACE, own),
+        }
+        Ok(object)
     }
 
     /// Returns the text of a file, or for `-` all of the standard input, which it may wait for.

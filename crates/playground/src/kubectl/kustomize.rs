@@ -29,8 +29,8 @@ const ORDER: &str = "Namespace ResourceQuota StorageClass CustomResourceDefiniti
     PersistentVolume PersistentVolumeClaim Deployment StatefulSet CronJob PodDisruptionBudget";
 
 impl Kubectl<'_, '_> {
-    /// Returns the objects of the kustomization in a directory, in the order of `kustomize build`.
-    pub(super) fn kustomize(&mut self, directory: &str) -> Result<Vec<(Key, Value)>> {
+    /// Returns what `kustomize build` prints for a directory, which kubectl reads like any file.
+    pub(super) fn kustomize(&mut self, directory: &str) -> Result<String> {
         let mut builder = Builder {
             kubectl: self,
             roots: Vec::new(),
@@ -41,17 +41,10 @@ impl Kubectl<'_, '_> {
         generators::append_hashes(&mut resources)?;
         resources.sort_by_cached_key(Resource::rank);
 
-        // kubectl reads the result like any file, which also checks its namespaces against `-n`.
-        let text: String = resources
+        Ok(resources
             .iter()
             .map(|resource| format!("---\n{}\n", resource.manifest))
-            .collect();
-        parse_manifests(
-            directory,
-            &text,
-            self.namespace.as_deref(),
-            self.namespace(),
-        )
+            .collect())
     }
 }
 
@@ -252,7 +245,7 @@ impl Builder<'_, '_, '_> {
         }
 
         let mut resources = Vec::new();
-        for (key, manifest) in parse_manifests(name, &self.read(&path)?, None, "")? {
+        for (key, manifest) in parse_manifests(name, &self.read(&path)?, "")? {
             if key.name.is_empty() {
                 return Err(Error::client(format!(
                     "{name}: missing metadata.name in object"

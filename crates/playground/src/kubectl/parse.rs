@@ -4,8 +4,11 @@
 
 use crate::error::{Error, Result};
 use crate::typos;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::error::{ContextKind, ErrorKind};
-use clap::{Command, Parser};
+use clap::parser::ValueSource;
+use clap::{Arg, ArgAction, ArgMatches, Command, Parser};
+use std::any::TypeId;
 use tsunagu_shell::Call;
 
 /// Parses the arguments of a call. Returns `None` after printing the help.
@@ -22,12 +25,14 @@ pub(crate) fn parse_arguments<T: Parser>(call: &mut Call<'_>) -> Result<Option<T
         .split_at(separator.unwrap_or(call.arguments.len()));
     let typed = with_verb_first(own);
 
-    let words = [program]
-        .into_iter()
-        .chain(typed.iter().filter_map(|word| without_boolean(word)))
-        .chain(command.iter().map(String::as_str));
-    let error = match T::try_parse_from(words) {
-        Ok(parsed) => return Ok(Some(parsed)),
+    let mut root = with_boolean_values(T::command());
+    let words = typed.iter().chain(command).map(String::as_str);
+    let error = match root.try_get_matches_from_mut([program].into_iter().chain(words)) {
+        Ok(matches) => {
+            reject_hidden_flags(&root, &matches, program)?;
+            let parsed = T::from_arg_matches(&matches).map_err(|error| invalid_usage(&error))?;
+            return Ok(Some(parsed));
+        }
         Err(error) => error,
     };
 
@@ -37,7 +42,7 @@ pub(crate) fn parse_arguments<T: Parser>(call: &mut Call<'_>) -> Result<Option<T
             Ok(None)
         }
         ErrorKind::InvalidSubcommand | ErrorKind::UnknownArgument => {
-            Err(unknown_word(&error, T::command(), program, &typed))
+            Err(unknown_word(&error, root, program, &typed))
         }
         _ => Err(invalid_usage(&error)),
     }
@@ -60,15 +65,48 @@ fn with_verb_first(words: &[String]) -> Vec<String> {
     words
 }
 
-/// Turns `--flag=true` into `--flag`, and drops `--flag=false`, since clap wants neither.
-fn without_boolean(word: &str) -> Option<&str> {
-    /// The flags for which `false` is a value, and not the same as leaving them out.
-    const VALUED: [&str; 3] = ["--cascade", "--wait", "--watch"];
-    match word.split_once('=') {
-        Some((flag, "true")) if flag.starts_with("--") => Some(flag),
-        Some((flag, "false")) if flag.starts_with("--") && !VALUED.contains(&flag) => None,
-        _ => Some(word),
+/// Lets every boolean flag of a command and of its subcommands take a value, as in `--wait=false`.
+fn with_boolean_values(command: Command) -> Command {
+    command
+        .mut_args(with_boolean_value)
+        .mut_subcommands(with_boolean_values)
+}
+
+fn with_boolean_value(mut flag: Arg) -> Arg {
+    /// The spellings of Go's `strconv.ParseBool`.
+    const TRUE: [&str; 6] = ["1", "t", "T", "true", "True", "TRUE"];
+    const FALSE: [&str; 6] = ["0", "f", "F", "false", "False", "FALSE"];
+    if flag.get_value_parser().type_id() != TypeId::of::<bool>() {
+        return flag;
     }
+
+    if matches!(flag.get_action(), ArgAction::SetTrue) && flag.get_default_values().is_empty() {
+        flag = flag.default_value("false").hide_default_value(true);
+    }
+    let spellings = PossibleValuesParser::new(TRUE.into_iter().chain(FALSE));
+    flag.action(ArgAction::Set)
+        .num_args(0..=1)
+        .require_equals(true)
+        .default_missing_value("true")
+        .value_name("BOOL")
+        .value_parser(spellings.map(|value| TRUE.contains(&value.as_str())))
+        .hide_possible_values(true)
+}
+
+/// Rejects the flags that a verb does [without](super::args::without), like any unknown one.
+fn reject_hidden_flags(command: &Command, matches: &ArgMatches, path: &str) -> Result {
+    for flag in command.get_arguments().filter(|flag| flag.is_hide_set()) {
+        if matches.value_source(flag.get_id().as_str()) == Some(ValueSource::CommandLine) {
+            let word = format!("--{}", flag.get_long().unwrap_or_default());
+            return Err(typos::unknown_argument(command, path, &word));
+        }
+    }
+    if let Some((name, matches)) = matches.subcommand()
+        && let Some(subcommand) = command.find_subcommand(name)
+    {
+        return reject_hidden_flags(subcommand, matches, &format!("{path} {name}"));
+    }
+    Ok(())
 }
 
 /// Rejects a subcommand or a flag that clap does not know, as a typo or as not simulated.

@@ -10,6 +10,7 @@ use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::limits;
 use crate::objects::ResourceExt;
+use crate::store::validate::Validation;
 use crate::store::{Key, Kind, Object};
 use crate::typos::real_names;
 use serde_json::Value;
@@ -41,10 +42,20 @@ impl Kubectl<'_, '_> {
         action: impl Fn(&mut Self, &Object) -> Result,
     ) -> Result {
         let objects = self.select(targets)?;
+        self.for_each_of(&objects, targets, action)
+    }
+
+    /// Does the same with the `objects` that the caller has selected.
+    pub(super) fn for_each_of(
+        &mut self,
+        objects: &[Object],
+        targets: &Targets,
+        action: impl Fn(&mut Self, &Object) -> Result,
+    ) -> Result {
         if objects.is_empty() && self.should_report_none(targets) {
             return Err(Error::client("no matching resources found"));
         }
-        for object in &objects {
+        for object in objects {
             let result = action(self, object);
             self.tolerate(result)?;
         }
@@ -60,8 +71,15 @@ impl Kubectl<'_, '_> {
     /// Reads the files and the operands of a command. Rejects a type without a name or a selector,
     /// and a name with one.
     pub(super) fn scope(&mut self, targets: &Targets) -> Result<TargetScope> {
-        let manifests = self.read_manifests(&targets.sources)?;
-        let mut keys: Vec<Key> = manifests.into_iter().map(|(key, _)| key).collect();
+        if targets.all && targets.selector.is_some() {
+            return Err(Error::client(
+                "cannot set --all and --selector at the same time",
+            ));
+        }
+        let mut keys = Vec::new();
+        for object in self.read_manifests(&targets.sources, Validation::Off)? {
+            keys.extend(self.tolerate(object)?.map(|object| object.key));
+        }
         let mut kinds = Vec::new();
         for (kind, name) in targets.parse()? {
             self.cluster.store.require(kind)?;
@@ -120,9 +138,9 @@ impl Kubectl<'_, '_> {
 impl Targets {
     /// Makes a type without a name select all of its objects.
     pub(super) fn or_all(&self) -> Targets {
-        let all = matches!(&self.operands[..], [types] if !types.contains('/'));
+        let is_type = matches!(&self.operands[..], [types] if !types.contains('/'));
         Targets {
-            all,
+            all: is_type && self.selector.is_none(),
             ..self.clone()
         }
     }

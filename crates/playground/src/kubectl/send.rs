@@ -2,11 +2,12 @@
 //! and `-o` take effect for the verbs that create or update objects.
 
 use super::Kubectl;
-use super::args::{DryRun, Sending};
+use super::args::{DryRun, FieldValidation, Sending};
 use crate::cluster::Cluster;
 use crate::error::Result;
 use crate::json::JsonExt;
 use crate::objects::workload;
+use crate::store::validate::remove_unknown_fields;
 use crate::store::{Key, Object};
 use crate::typos::check_format;
 use serde_json::Value;
@@ -73,6 +74,23 @@ impl Kubectl<'_, '_> {
         sending: &Sending,
     ) -> Result<Object> {
         Ok(self.send(create, key, manifest, sending)?.object)
+    }
+
+    /// Decodes a manifest as the API server does unless it is strict: without its unknown fields.
+    /// Returns whether there were any, and fails at a value of a wrong type.
+    pub(super) fn decode(
+        &mut self,
+        key: &Key,
+        manifest: &mut Value,
+        validation: FieldValidation,
+    ) -> Result<bool> {
+        let unknown = remove_unknown_fields(key, manifest)?;
+        if validation == FieldValidation::Warn {
+            for field in &unknown {
+                self.warn(format!("Warning: unknown field \"{field}\""));
+            }
+        }
+        Ok(!unknown.is_empty())
     }
 
     /// Prints an object in the format of `-o`, or else its name and what has happened to it.

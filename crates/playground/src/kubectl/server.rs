@@ -66,7 +66,8 @@ fn is_local(verb: &KubectlCommand) -> bool {
 fn is_discovery(verb: &KubectlCommand) -> bool {
     matches!(
         verb,
-        KubectlCommand::ApiResources
+        KubectlCommand::ApiResources { .. }
+            | KubectlCommand::Top(_)
             | KubectlCommand::Explain { .. }
             | KubectlCommand::Version { .. }
     )

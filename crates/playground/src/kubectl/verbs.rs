@@ -2,7 +2,7 @@
 //!
 //! Each module is named after its verb, like the packages in kubectl's `pkg/cmd`. A few verbs share
 //! one: `annotate` is in [`label`], `replace` in [`apply`], `scale` in [`rollout`], `cordon` and
-//! `uncordon` in [`drain`], and `api-resources`, `cluster-info` and `version` in [`info`].
+//! `uncordon` in [`drain`], and `api-resources`, `cluster-info`, `top` and `version` in [`info`].
 
 mod apply;
 mod config;
@@ -38,7 +38,7 @@ impl Kubectl<'_, '_> {
     pub(super) fn dispatch(&mut self, verb: KubectlCommand) -> Result {
         match verb {
             KubectlCommand::Annotate(args) => self.annotate(args),
-            KubectlCommand::ApiResources => self.api_resources(),
+            KubectlCommand::ApiResources { namespaced } => self.api_resources(namespaced),
             KubectlCommand::Apply(manifests) => self.apply(&manifests),
             KubectlCommand::ClusterInfo => self.cluster_info(),
             KubectlCommand::Config(command) => self.config(command),
@@ -75,6 +75,11 @@ impl Kubectl<'_, '_> {
             KubectlCommand::Run(args) => self.run_pod(&args),
             KubectlCommand::Scale { targets, replicas } => self.scale(&targets, replicas),
             KubectlCommand::Set(Set::Image(args)) => self.set_image(args),
+            KubectlCommand::Set(Set::Env {
+                changes,
+                containers,
+            }) => self.set_env(changes, &containers),
+            KubectlCommand::Top(_) => self.top(),
             KubectlCommand::Taint(args) => self.taint(args),
             KubectlCommand::Uncordon(nodes) => self.uncordon(&nodes),
             KubectlCommand::Version { client } => self.version(client),

@@ -30,7 +30,7 @@ mod updates;
 
 pub(crate) use decode::remove_unknown_fields;
 pub(crate) use defaults::{generate_selector, normalize};
-pub(crate) use files::{check_manifests, parse_manifests};
+pub(crate) use files::{FileObject, Validation, check_manifests, parse_manifests, read_objects};
 pub(crate) use quotas::quota_status;
 
 use super::{Key, Kind, Object, SYSTEM_FIELDS, Store, Verb};

@@ -8,6 +8,7 @@ use super::{Foreground, Terminal};
 use crate::kubectl::args::KubectlLine;
 use crate::runtime::Place;
 use crate::store::Kind;
+use crate::typos::long_flags;
 use clap::{Command, CommandFactory};
 
 /// What the finished words of a call of `kubectl` or `sim` have chosen.
@@ -105,11 +106,7 @@ impl Terminal {
         let typed = TypedArguments::parse(&program, words, self.namespace());
 
         if partial.starts_with('-') {
-            let flags = typed
-                .command
-                .get_arguments()
-                .filter_map(clap::Arg::get_long);
-            return flags.map(|flag| format!("--{flag}")).collect();
+            return long_flags(typed.command).collect();
         }
         match (typed.last_word, typed.command.get_positionals().next()) {
             ("-n" | "--namespace", _) => self.object_names(Kind::NAMESPACE, typed.namespace, ""),

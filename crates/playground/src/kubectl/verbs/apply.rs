@@ -1,4 +1,4 @@
-//! `kubectl apply` and `kubectl replace`, and the reading of files that they share with `create`.
+//! The verbs that send the manifests in files: `apply`, `replace` and `create -f`.
 //!
 //! Source: kubectl v1.34 `pkg/cmd/apply` and `pkg/cmd/replace`.
 //!
@@ -7,75 +7,141 @@
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::kubectl::Kubectl;
-use crate::kubectl::args::{Manifests, Sending};
+use crate::kubectl::args::{DryRun, FieldValidation, Manifests, Sending};
 use crate::kubectl::send::{UpdateWords, deletion};
-use crate::objects::meta;
-use crate::store::{DeleteOptions, Key, Object, patch, validate};
-use serde_json::Value;
+use crate::objects::{ResourceExt, meta};
+use crate::store::validate::{FileObject, Validation};
+use crate::store::{DeleteOptions, Key, Object, patch};
+use serde_json::{Value, json};
+use tsunagu_i18n::{Text, localized};
 
 /// A verb that sends the manifests in files.
 #[derive(Clone, Copy, PartialEq, strum::Display)]
 #[strum(serialize_all = "lowercase")]
-pub(super) enum FileVerb {
+enum FileVerb {
     Apply,
     Create,
     Replace,
+    /// The second half of `replace --force`.
+    Recreate,
 }
 
 impl Kubectl<'_, '_> {
     /// Creates each object, or merges its manifest into the one that exists.
     pub(super) fn apply(&mut self, args: &Manifests) -> Result {
-        self.for_each_manifest(
-            args,
-            FileVerb::Apply,
-            |kubectl, key, manifest| match kubectl.cluster.counterpart(key, &manifest) {
-                Some(live) => kubectl.apply_to(&live, &manifest, &args.sending),
-                None => kubectl.create_and_report(key, manifest, &args.sending, "created"),
-            },
-        )
+        self.send_files(FileVerb::Apply, args)
     }
 
-    /// Updates each object to its manifest. With `force`, deletes it and creates it again.
+    /// Creates each object in the files.
+    pub(super) fn create_from_files(&mut self, args: &Manifests) -> Result {
+        self.send_files(FileVerb::Create, args)
+    }
+
+    /// Updates each object to its manifest. With `force`, deletes all of them and creates them
+    /// again. As in kubectl, they stay deleted if one in the files cannot be read.
     pub(super) fn replace(&mut self, args: &Manifests, force: bool) -> Result {
-        let sending = &args.sending;
-        if force && sending.dry_run.is_some() {
+        if force && args.sending.dry_run.is_some() {
             return Err(Error::client(
                 "--dry-run can not be used when --force is set",
             ));
         }
-        self.for_each_manifest(args, FileVerb::Replace, |kubectl, key, manifest| {
-            if force {
-                kubectl.recreate(key, manifest, sending)
-            } else {
-                kubectl.update_and_report(key, manifest, sending, UpdateWords::always("replaced"))
-            }
-        })
+        if !force {
+            return self.send_files(FileVerb::Replace, args);
+        }
+
+        let mut readable = Vec::new();
+        for object in self.read_required_manifests(&args.sources, Validation::Off)? {
+            readable.extend(self.tolerate(object)?);
+        }
+        self.delete_existing(&readable)?;
+        if self.has_failed() {
+            return Ok(());
+        }
+        self.send_each(
+            readable.into_iter().map(Ok).collect(),
+            FileVerb::Recreate,
+            args,
+        )
     }
 
-    /// Runs an action on each object in the files. A failure of the action is reported, and the
-    /// other objects still get their turn.
-    pub(super) fn for_each_manifest(
-        &mut self,
-        args: &Manifests,
-        verb: FileVerb,
-        action: impl Fn(&mut Self, &Key, Value) -> Result,
-    ) -> Result {
-        let objects = self.read_required_manifests(&args.sources)?;
+    fn send_files(&mut self, verb: FileVerb, args: &Manifests) -> Result {
+        let validation = match args.validate {
+            FieldValidation::Ignore => Validation::Off,
+            _ => Validation::On,
+        };
+        let objects = self.read_required_manifests(&args.sources, validation)?;
         if objects.is_empty() && verb != FileVerb::Replace {
             return Err(Error::client(format!("no objects passed to {verb}")));
         }
+        self.send_each(objects, verb, args)
+    }
 
+    /// Sends each object. A failure is reported, and the others still get their turn.
+    fn send_each(
+        &mut self,
+        objects: Vec<Result<FileObject>>,
+        verb: FileVerb,
+        args: &Manifests,
+    ) -> Result {
+        let is_dump = is_dump(&objects);
+        for object in objects {
+            match object.and_then(|object| self.send_one(object, verb, args)) {
+                Err(Error::NotSimulated(subject)) if is_dump => return Err(refuse_dump(&subject)),
+                result => self.tolerate(result)?,
+            };
+        }
+        Ok(())
+    }
+
+    fn send_one(&mut self, object: FileObject, verb: FileVerb, args: &Manifests) -> Result {
+        let FileObject {
+            key,
+            mut manifest,
+            decoding,
+        } = object;
+        let sending = &args.sending;
         let is_apply = verb == FileVerb::Apply;
-        for (key, mut manifest) in objects {
-            if is_apply || args.save_config || manifest.at(meta::LAST_APPLIED).is_string() {
-                remember_configuration(&mut manifest);
+        if is_apply || args.save_config || manifest.at(meta::LAST_APPLIED).is_string() {
+            remember_configuration(&mut manifest);
+        }
+
+        // Only the API server knows the fields.
+        if sending.dry_run != Some(DryRun::Client) {
+            if args.validate == FieldValidation::Strict {
+                decoding?;
             }
-            if !is_apply {
-                // Only for `apply` does a null in a map remove the entry.
-                validate::remove_unknown_fields(&key, &mut manifest)?;
+            if is_apply {
+                self.decode_for_apply(&key, &mut manifest, args.validate)?;
+            } else {
+                self.decode(&key, &mut manifest, args.validate)?;
             }
-            let result = action(self, &key, manifest);
-            self.tolerate(result)?;
+        }
+
+        match verb {
+            FileVerb::Apply if let Some(live) = self.cluster.counterpart(&key, &manifest) => {
+                self.apply_to(&live, &manifest, sending)
+            }
+            FileVerb::Apply | FileVerb::Create => {
+                self.create_and_report(&key, manifest, sending, "created")
+            }
+            FileVerb::Recreate => self.create_and_report(&key, manifest, sending, "replaced"),
+            FileVerb::Replace => {
+                self.update_and_report(&key, manifest, sending, UpdateWords::always("replaced"))
+            }
+        }
+    }
+
+    /// Decoding fills in the nulls in maps, by which `apply` removes entries. This therefore leaves
+    /// a manifest as it is, unless it has unknown fields.
+    pub(super) fn decode_for_apply(
+        &mut self,
+        key: &Key,
+        manifest: &mut Value,
+        validation: FieldValidation,
+    ) -> Result {
+        let mut decoded = manifest.clone();
+        if self.decode(key, &mut decoded, validation)? {
+            *manifest = decoded;
         }
         Ok(())
     }
@@ -110,19 +176,42 @@ impl Kubectl<'_, '_> {
         self.update_and_report(key, merged, sending, UpdateWords::always(outcome))
     }
 
-    /// Deletes an object if it exists, waits until it is gone, and creates it from the manifest.
-    fn recreate(&mut self, key: &Key, manifest: Value, sending: &Sending) -> Result {
-        if let Ok(old) = self.cluster.get(key) {
-            self.cluster.delete(key, DeleteOptions::default())?;
-            self.print(deletion(key, "deleted"));
-            self.wait_until(None, |kubectl| Ok(kubectl.is_gone(&old)))?;
+    /// Deletes the objects that exist, and waits until they are gone.
+    fn delete_existing(&mut self, objects: &[FileObject]) -> Result {
+        let mut deleted = Vec::new();
+        for FileObject { key, .. } in objects {
+            if let Ok(old) = self.cluster.get(key) {
+                self.cluster.delete(key, DeleteOptions::default())?;
+                self.print(deletion(key, "deleted"));
+                deleted.push(old);
+            }
         }
-        self.create_and_report(key, manifest, sending, "replaced")
+        self.wait_until(None, |kubectl| {
+            Ok(deleted.iter().all(|old| kubectl.is_gone(old)))
+        })
     }
 }
 
+/// Returns whether several objects were read from a cluster, as their UIDs show.
+fn is_dump(objects: &[Result<FileObject>]) -> bool {
+    let readable = objects.iter().flatten();
+    readable
+        .filter(|object| !object.manifest.uid().is_empty())
+        .count()
+        > 1
+}
+
+/// A copy of a cluster would often look healthier than the original, so a dump is for the diagnosis.
+fn refuse_dump(subject: &Text) -> Error {
+    let Text { ja, en } = subject;
+    Error::NotSimulated(localized!(
+        "{ja} (クラスターのダンプは、このサイトの「診断」に貼り付ける)",
+        "{en} (paste a dump of a cluster into Diagnose, on this site)"
+    ))
+}
+
 /// Adds the annotation from which the next `kubectl apply` learns what was removed.
-fn remember_configuration(manifest: &mut Value) {
+pub(super) fn remember_configuration(manifest: &mut Value) {
     // kubectl reads the annotations as strings, so a null one becomes empty.
     if let Some(Value::Object(annotations)) = manifest.pointer_mut(meta::ANNOTATIONS) {
         for annotation in annotations.values_mut() {
@@ -131,5 +220,6 @@ fn remember_configuration(manifest: &mut Value) {
     }
     // The new annotation must not contain the old one.
     manifest.set(meta::LAST_APPLIED, Value::Null);
-    manifest.set(meta::LAST_APPLIED, manifest.to_string());
+    manifest.set_default(meta::ANNOTATIONS, json!({}));
+    manifest.set(meta::LAST_APPLIED, format!("{manifest}\n"));
 }

@@ -1,8 +1,8 @@
-//! `kubectl create`, from files or from flags. `run` and `expose` build on the second form.
+//! `kubectl create` with a subcommand, on which `run` and `expose` build.
 //!
 //! Source: kubectl v1.34 `pkg/cmd/create`.
 
-use super::apply::FileVerb;
+use super::apply::remember_configuration;
 use crate::controllers::job_of;
 use crate::error::{Error, Result};
 use crate::json::{JsonExt, non_empty};
@@ -22,13 +22,14 @@ impl Kubectl<'_, '_> {
     /// Creates the object that a subcommand describes, or else those in the files.
     pub(super) fn create(&mut self, args: &Manifests, command: Option<&CreateCommand>) -> Result {
         let Some(command) = command else {
-            return self.for_each_manifest(args, FileVerb::Create, |kubectl, key, manifest| {
-                kubectl.create_and_report(key, manifest, &args.sending, "created")
-            });
+            return self.create_from_files(args);
         };
         let (kind, name) = command.identity();
         let mut manifest = self.generate(command)?;
         let key = self.identify(&mut manifest, kind, name)?;
+        if args.save_config {
+            remember_configuration(&mut manifest);
+        }
         self.create_and_report(&key, manifest, &args.sending, "created")
     }
 

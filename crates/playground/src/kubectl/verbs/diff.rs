@@ -5,12 +5,14 @@
 //!
 //! Not modeled: `$KUBECTL_EXTERNAL_DIFF`.
 
+use super::apply::remember_configuration;
 use crate::error::Result;
 use crate::json::JsonExt;
 use crate::kubectl::Kubectl;
-use crate::kubectl::args::Sources;
+use crate::kubectl::args::{FieldValidation, Sources};
 use crate::kubectl::print::to_yaml;
 use crate::objects::meta;
+use crate::store::validate::{FileObject, Validation};
 use crate::store::{Key, Kind, patch};
 use serde_json::Value;
 use tsunagu_printer::yaml::remove_nulls;
@@ -31,7 +33,12 @@ impl Kubectl<'_, '_> {
         // This stays if any step fails.
         self.call.status = ERROR;
         let mut sections = Vec::new();
-        for (key, manifest) in self.read_required_manifests(sources)? {
+        for object in self.read_required_manifests(sources, Validation::Off)? {
+            let FileObject {
+                key, mut manifest, ..
+            } = object?;
+            remember_configuration(&mut manifest);
+            self.decode_for_apply(&key, &mut manifest, FieldValidation::Warn)?;
             let mut sides = self.try_apply(&key, manifest)?;
             if key.kind == Kind::SECRET {
                 sides = DiffSides {

@@ -122,7 +122,7 @@ impl Kubectl<'_, '_> {
     /// Sends the difference, so that changes of others in the meantime are kept.
     fn save_edit(&mut self, edit: &PendingEdit, text: &str) -> Result {
         let key = &edit.original.key;
-        let parsed = validate::parse_manifests(&edit.file_name, text, None, &key.namespace)?;
+        let parsed = validate::parse_manifests(&edit.file_name, text, &key.namespace)?;
         let [(_, edited)] = &parsed[..] else {
             return Err(Error::client(
                 "Edit cancelled, the file must have one object.",

@@ -1,9 +1,11 @@
-//! The verbs that describe the cluster itself: `api-resources`, `cluster-info` and `version`.
+//! The verbs that describe the cluster itself: `api-resources`, `cluster-info`, `top` and
+//! `version`.
 //!
-//! Source: kubectl v1.34 `pkg/cmd/apiresources`, `pkg/cmd/clusterinfo` and `pkg/cmd/version`.
+//! Source: kubectl v1.34 `pkg/cmd/apiresources`, `pkg/cmd/clusterinfo`, `pkg/cmd/top` and
+//! `pkg/cmd/version`.
 
 use crate::controllers::API_ADDRESS;
-use crate::error::Result;
+use crate::error::{Error, Result};
 use crate::kubectl::Kubectl;
 use crate::kubectl::table::GAP;
 use crate::runtime::VERSION;
@@ -12,7 +14,7 @@ use tsunagu_printer::table;
 use tsunagu_shell::STDOUT;
 
 impl Kubectl<'_, '_> {
-    pub(super) fn api_resources(&mut self) -> Result {
+    pub(super) fn api_resources(&mut self, namespaced: Option<bool>) -> Result {
         const HEADERS: [&str; 5] = ["NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND"];
         let row = |kind: Kind| {
             let info = kind.info();
@@ -24,7 +26,9 @@ impl Kubectl<'_, '_> {
                 kind.name().into(),
             ]
         };
-        let served = Kind::all().filter(|kind| self.cluster.store.serves(*kind));
+        let served = Kind::all()
+            .filter(|kind| self.cluster.store.serves(*kind))
+            .filter(|kind| namespaced.is_none_or(|wanted| kind.is_namespaced() == wanted));
         let text = table(&HEADERS, served.map(row).collect(), GAP);
         self.call.write(STDOUT, text);
         Ok(())
@@ -35,6 +39,11 @@ impl Kubectl<'_, '_> {
             "Kubernetes control plane is running at https://{API_ADDRESS}:6443"
         ));
         Ok(())
+    }
+
+    /// Fails as on any cluster without a metrics server.
+    pub(super) fn top(&self) -> Result {
+        Err(Error::client("Metrics API not available"))
     }
 
     pub(super) fn version(&mut self, is_client_only: bool) -> Result {

@@ -56,7 +56,7 @@ impl Kubectl<'_, '_> {
 }
 
 /// Splits `KEY=VALUE`, or `KEY-`, which has no value.
-fn parse_change(change: &str) -> Result<(&str, Option<&str>)> {
+pub(super) fn parse_change(change: &str) -> Result<(&str, Option<&str>)> {
     if let Some((name, new)) = change.split_once('=') {
         Ok((name, Some(new)))
     } else if let Some(name) = change.strip_suffix('-') {

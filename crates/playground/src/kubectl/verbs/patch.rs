@@ -7,10 +7,10 @@
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::kubectl::Kubectl;
-use crate::kubectl::args::{Patch, PatchFormat};
+use crate::kubectl::args::{FieldValidation, Patch, PatchFormat};
 use crate::kubectl::send::UpdateWords;
 use crate::objects::meta;
-use crate::store::{Object, patch, validate};
+use crate::store::{Object, patch};
 use crate::yaml;
 use json_patch::PatchOperation;
 use serde_json::Value;
@@ -18,9 +18,6 @@ use std::fmt::Display;
 
 impl Kubectl<'_, '_> {
     pub(super) fn patch(&mut self, args: &Patch) -> Result {
-        if args.targets.all || args.targets.has_selector() {
-            return Err(Error::client("patch takes names, not --all or a selector"));
-        }
         self.for_each(&args.targets, |kubectl, object| {
             kubectl.patch_one(object, args)
         })
@@ -39,9 +36,7 @@ impl Kubectl<'_, '_> {
         if subresource == Some("scale") {
             manifest.set(meta::STATUS, Value::Null);
         }
-        for field in validate::remove_unknown_fields(&old.key, &mut manifest)? {
-            self.warn(format!("Warning: unknown field \"{field}\""));
-        }
+        self.decode(&old.key, &mut manifest, FieldValidation::Warn)?;
 
         if let Some(name) = subresource {
             return self.patch_subresource(&old, &manifest, name, &args.sending);

@@ -38,8 +38,17 @@ enum WorkloadAction {
 }
 
 impl Kubectl<'_, '_> {
+    /// Unlike other verbs, this one stops at the first object in a file that does not exist.
     pub(super) fn scale(&mut self, targets: &Targets, replicas: u32) -> Result {
-        self.for_each(targets, |kubectl, object| {
+        let mut scope = self.scope(targets)?;
+        let is_missing = |key| self.cluster.store.get(key).is_none();
+        if !targets.sources.is_empty()
+            && let Some(missing) = scope.keys.iter().position(is_missing)
+        {
+            scope.keys.truncate(missing + 1);
+        }
+        let objects = self.select_in(targets, &scope)?;
+        self.for_each_of(&objects, targets, |kubectl, object| {
             check_action(object, WorkloadAction::Scale)?;
             let key = &object.key;
             kubectl

@@ -19,12 +19,8 @@ const START_TIMEOUT: Millis = Millis::minutes(1);
 impl Kubectl<'_, '_> {
     pub(super) fn run_pod(&mut self, args: &Run) -> Result {
         let sending = &args.sending;
-        let attaches = (args.attach || args.streams.stdin) && sending.dry_run.is_none();
-        if args.rm && !attaches {
-            return Err(Error::client(
-                "--rm should only be used for attached containers",
-            ));
-        }
+        let attaches = args.attach || args.streams.stdin;
+        check_streams(args, attaches)?;
 
         let mut manifest = pod_manifest(args)?;
         let key = self.identify(&mut manifest, Kind::POD, &args.container.name)?;
@@ -58,6 +54,21 @@ impl Kubectl<'_, '_> {
         };
         self.attach(place, connection)
     }
+}
+
+/// Rejects the flags that need an attached container or its input, or that rule one out.
+fn check_streams(args: &Run, attaches: bool) -> Result {
+    let problem = if args.streams.tty && !args.streams.stdin {
+        "-i/--stdin is required for containers with -t/--tty=true"
+    } else if args.rm && !attaches {
+        "--rm should only be used for attached containers"
+    } else if args.sending.dry_run.is_some() && attaches {
+        "--dry-run=[server|client] can't be used with attached containers options (--attach, \
+         --stdin, or --tty)"
+    } else {
+        return Ok(());
+    };
+    Err(Error::client(problem))
 }
 
 /// Returns the pod that the flags describe, without its kind and its name.

@@ -19,9 +19,6 @@ impl Kubectl<'_, '_> {
     }
 
     fn taint_node(&mut self, key: &Key, changes: &[String], args: &Changes) -> Result {
-        if args.sending.dry_run.is_some() || args.sending.output.is_some() {
-            return Err(Error::not_simulated("taint --dry-run, --output"));
-        }
         if key.kind != Kind::NODE {
             return Err(Error::client("only node types are supported"));
         }

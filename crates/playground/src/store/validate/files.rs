@@ -1,4 +1,4 @@
-//! Reads the objects in a file of manifests, as kubectl does with `--validate=strict`.
+//! Reads the objects in a file of manifests, as kubectl does.
 //!
 //! The reasons are kubectl's and the API server's. Unlike theirs, an error starts with the file and
 //! the line.
@@ -13,39 +13,66 @@ use crate::objects::{ResourceExt, meta};
 use crate::store::{Key, Kind};
 use serde_json::Value;
 use tsunagu_manifests::FieldPath;
+use tsunagu_manifests::json::{Document, parse_like_kubectl};
 
-/// Returns the objects in a file. `namespace` is the argument of `-n`, which none may contradict.
+/// An object in a file.
+pub(crate) struct FileObject {
+    pub(crate) key: Key,
+    /// As it is written.
+    pub(crate) manifest: Value,
+    /// The API server's answer to a value of a wrong type or to an unknown field, if it has one.
+    pub(crate) decoding: Result,
+}
+
+/// Whether kubectl itself validates a file, as it does for the verbs that have `--validate`.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Validation {
+    On,
+    Off,
+}
+
+/// Returns the objects in a file, with an error in place of each that cannot be read. Those without
+/// a namespace get `namespace`.
+pub(crate) fn read_objects(
+    file: &str,
+    text: &str,
+    namespace: &str,
+    validation: Validation,
+) -> Vec<Result<FileObject>> {
+    map_objects(file, text, validation, |kind, manifest, locate| {
+        let key = match manifest.namespace() {
+            "" => kind.key(namespace, manifest.name()),
+            own => kind.key(own, manifest.name()),
+        };
+        Ok(FileObject {
+            decoding: decode_strictly(&key, manifest, locate),
+            manifest: manifest.clone(),
+            key,
+        })
+    })
+}
+
+/// Returns the objects in a file, or its first error.
 pub(crate) fn parse_manifests(
     file: &str,
     text: &str,
-    namespace: Option<&str>,
-    default_namespace: &str,
+    namespace: &str,
 ) -> Result<Vec<(Key, Value)>> {
     let mut objects = Vec::new();
-    for_each_object(file, text, &mut |kind, manifest, _| {
-        let own = manifest.namespace();
-        let has_own = kind.is_namespaced() && !own.is_empty();
-        let namespace = match namespace {
-            Some(flag) if has_own && flag != own => {
-                return Err(Error::client(format!(
-                    "the namespace from the provided object \"{own}\" does not match the \
-                     namespace \"{flag}\"."
-                )));
-            }
-            Some(flag) => flag,
-            None if has_own => own,
-            None => default_namespace,
-        };
-        objects.push((kind.key(namespace, manifest.name()), manifest));
-        Ok(())
-    })?;
+    for object in read_objects(file, text, namespace, Validation::On) {
+        let object = object?;
+        object.decoding?;
+        objects.push((object.key, object.manifest));
+    }
     Ok(objects)
 }
 
 /// Fails with the line of the first mistake that would keep any cluster from creating the objects.
 pub(crate) fn check_manifests(file: &str, text: &str) -> Result {
-    for_each_object(file, text, &mut |kind, mut manifest, locate| {
+    let results = map_objects(file, text, Validation::On, |kind, manifest, locate| {
         let key = kind.key("", manifest.at(meta::NAME).as_str().unwrap_or("generated"));
+        decode_strictly(&key, manifest, locate)?;
+        let mut manifest = manifest.clone();
         normalize(&key, &mut manifest);
         let errors = find_errors(kind, &manifest);
         let Some(message) = errors.messages.first() else {
@@ -53,32 +80,67 @@ pub(crate) fn check_manifests(file: &str, text: &str) -> Result {
         };
         let path = message.split(':').next().unwrap_or_default();
         Err(locate(path, message))
-    })
+    });
+    results.into_iter().collect()
 }
 
-/// Calls `visit` with each object in a file, as it is written, once it has been decoded strictly.
-fn for_each_object(
+/// Calls `visit` with each object of a known kind in a file, and returns its results and the errors
+/// about the others. As in kubectl, the rest of the file is lost after malformed YAML, and with
+/// `validation` also after an object that does not say what it is.
+fn map_objects<T>(
     file: &str,
     text: &str,
-    visit: &mut dyn FnMut(Kind, Value, Locate<'_>) -> Result,
-) -> Result {
-    let documents = tsunagu_manifests::json::parse_like_kubectl(text)
-        .map_err(|error| Error::client(format!("{file}:{}", error.trim_start_matches("line "))))?;
+    validation: Validation,
+    visit: impl Fn(Kind, &Value, Locate<'_>) -> Result<T>,
+) -> Vec<Result<T>> {
+    let (documents, syntax_error) = parse_documents(file, text);
+    let mut results = Vec::new();
     for document in &documents {
         for (root, manifest) in manifests_in(&document.value) {
             let locate = |path: &str, reason: &str| {
                 let line = document.line_of(&parse_path(&join(&root, path)));
                 Error::client(format!("{file}:{line}: {reason}"))
             };
-            let kind = kind_of(manifest, &locate)?;
-            let key = kind.key("", manifest.name());
-            if let Some(unknown) = decode(&key, &mut manifest.clone(), &locate)?.first() {
-                return Err(unknown_field_error(kind, unknown, &locate));
+            if let Err(error) = check_type_fields(manifest, &locate) {
+                results.push(Err(error));
+                match validation {
+                    Validation::On => return results,
+                    Validation::Off => continue,
+                }
             }
-            visit(kind, manifest.clone(), &locate)?;
+            let kind = kind_of(manifest, &locate);
+            results.push(kind.and_then(|kind| visit(kind, manifest, &locate)));
         }
     }
-    Ok(())
+    results.extend(syntax_error.map(Err));
+    results
+}
+
+/// Returns the documents in a file, up to the first that is malformed, and the error in that one.
+fn parse_documents(file: &str, text: &str) -> (Vec<Document>, Option<Error>) {
+    let error = match parse_like_kubectl(text) {
+        Ok(documents) => return (documents, None),
+        Err(error) => error,
+    };
+    let place_and_reason = error.trim_start_matches("line ");
+    let line = place_and_reason.split(':').next().unwrap_or_default();
+
+    let earlier_lines = line.parse().unwrap_or(0_usize).saturating_sub(1);
+    let earlier: String = text.split_inclusive('\n').take(earlier_lines).collect();
+    let (complete, _) = earlier.rsplit_once("\n---").unwrap_or_default();
+    let error = Error::client(format!("{file}:{place_and_reason}"));
+    (
+        parse_like_kubectl(complete).unwrap_or_default(),
+        Some(error),
+    )
+}
+
+/// Fails at a value of a wrong type, or else at the first unknown field.
+fn decode_strictly(key: &Key, manifest: &Value, locate: Locate<'_>) -> Result {
+    match decode(key, &mut manifest.clone(), locate)?.first() {
+        Some(unknown) => Err(unknown_field_error(key.kind, unknown, locate)),
+        None => Ok(()),
+    }
 }
 
 /// Returns the manifests in a document, each with its path there. Only a `List` has several.
@@ -104,15 +166,19 @@ fn parse_path(text: &str) -> FieldPath {
     })
 }
 
-/// Fails unless `kind` and `apiVersion` are set, and name a kind that is simulated.
-fn kind_of(manifest: &Value, locate: Locate<'_>) -> Result<Kind> {
+/// Fails unless `apiVersion` and `kind` are set.
+fn check_type_fields(manifest: &Value, locate: Locate<'_>) -> Result {
     for field in ["apiVersion", "kind"] {
         if manifest[field].text("").is_empty() {
             let reason = format!("error validating data: {field} not set");
             return Err(locate(field, &reason));
         }
     }
+    Ok(())
+}
 
+/// Fails unless `apiVersion` and `kind` name a kind that is simulated.
+fn kind_of(manifest: &Value, locate: Locate<'_>) -> Result<Kind> {
     let name = manifest.text("/kind");
     let version = manifest.text("/apiVersion");
     let Some(kind) = Kind::new(name) else {
@@ -134,9 +200,9 @@ fn unknown_field_error(kind: Kind, unknown: &UnknownField, locate: Locate<'_>) -
     let reason = format!("strict decoding error: unknown field \"{path}\"");
     let siblings = unknown.parent.fields().map(|(sibling, _)| sibling);
     let error = locate(path, &reason).suggest(name, siblings);
-    match (error, kind.schema().path_to(name)) {
+    match kind.schema().path_to(name) {
         // It is spelled correctly, but indented wrongly.
-        (Error::Failed(message), Some(proper_path)) => Error::Typo(message, proper_path),
-        (error, _) => error,
+        Some(proper_path) => error.meaning(proper_path),
+        None => error,
     }
 }
