@@ -202,12 +202,6 @@ impl DriverFamily {
     }
 }
 
-/// Returns whether some cloud or distribution supplies a StorageClass of exactly this name.
-#[must_use]
-pub fn is_well_known_class(name: &str) -> bool {
-    known_classes().any(|(known, _)| known == name)
-}
-
 #[cfg(test)]
 mod tests {
     use super::{DriverFamily, MultiNodeSupport, Name, known_classes};

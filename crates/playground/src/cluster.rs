@@ -27,6 +27,7 @@ mod recycler;
 mod requests;
 mod services;
 mod snapshots;
+mod stops;
 #[cfg(test)]
 mod tests;
 
@@ -133,7 +134,7 @@ impl Cluster {
 
     /// Creates built-in objects, even of the kinds that a user cannot create.
     fn create_all(&mut self, manifests: &str) {
-        let objects = validate::parse_manifests("", manifests, None, "default");
+        let objects = validate::parse_manifests("", manifests, "default");
         for (key, manifest) in objects.expect("the built-in manifests parse") {
             if key.kind.require(Verb::Create).is_ok() {
                 self.create(&key, manifest).expect("they are valid");

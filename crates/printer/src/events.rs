@@ -22,7 +22,6 @@ const ATTACH_DETACH: &str = "attachdetach-controller";
 const BINDER: &str = "persistentvolume-controller";
 const KUBELET: &str = "kubelet";
 const NODE_CONTROLLER: &str = "node-controller";
-const RESIZER: &str = "external-resizer";
 const SCHEDULER: &str = "default-scheduler";
 const TAINT_EVICTION: &str = "taint-eviction-controller";
 
@@ -289,6 +288,8 @@ impl Source<'_> {
     /// Adds the events of a PVC's expansion.
     fn add_resize_events(&self, claim: &ClaimSpec, recorder: &mut Recorder<'_>) {
         let volume = self.volume_name();
+        let driver = self.provisioner(claim);
+        let resizer = format!("external-resizer {driver}");
         match self.event.kind {
             EventKind::ResizeRequested => {
                 let message = "waiting for an external controller to expand this PVC";
@@ -296,24 +297,23 @@ impl Source<'_> {
             }
             EventKind::Resizing => {
                 let message = format!("External resizer is resizing volume {volume}");
-                recorder.record(NORMAL, "Resizing", RESIZER, message);
+                recorder.record(NORMAL, "Resizing", &resizer, message);
             }
             EventKind::VolumeResizeFailed if let Some(rule) = self.event.refs.rule => {
-                let driver = self.provisioner(claim);
                 let error = driver_error(rule);
                 let message =
                     format!("resize volume \"{volume}\" by resizer \"{driver}\" failed: {error}");
-                recorder.record(WARNING, "VolumeResizeFailed", RESIZER, message);
+                recorder.record(WARNING, "VolumeResizeFailed", &resizer, message);
             }
             EventKind::VolumeResized | EventKind::ControllerResizeSkipped => {
                 let volume_id = self.event.refs.volume;
                 let driver = volume_id.and_then(|id| self.world.driver_of(id));
                 if driver.is_some_and(|driver| driver.node_expand) {
                     let message = "Require file system resize of volume on node";
-                    recorder.record(NORMAL, "FileSystemResizeRequired", RESIZER, message);
+                    recorder.record(NORMAL, "FileSystemResizeRequired", &resizer, message);
                 } else {
                     let message = "Resize volume succeeded";
-                    recorder.record(NORMAL, "VolumeResizeSuccessful", RESIZER, message);
+                    recorder.record(NORMAL, "VolumeResizeSuccessful", &resizer, message);
                 }
             }
             EventKind::FileSystemResized => {

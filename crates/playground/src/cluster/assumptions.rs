@@ -4,14 +4,12 @@
 use super::{Cluster, drivers, fields, platforms, provisioner};
 use crate::json::JsonExt;
 use crate::notes::Notes;
-use crate::objects::{
-    ClassExt, ContainerExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt, WorkloadExt,
-};
+use crate::objects::{ClassExt, ContainerExt, PodSpecExt, ResourceExt, VolumeExt};
 use crate::runtime::{Source, is_valid_image, serving_node, surely_exists};
 use crate::store::{Kind, Object};
 use std::collections::BTreeSet;
 use tsunagu_i18n::{Text, localized};
-use tsunagu_manifests::drivers::{NO_PROVISIONER, is_well_known_class};
+use tsunagu_manifests::drivers::NO_PROVISIONER;
 use tsunagu_shell::normalize;
 
 const PROGRAM_DIRECTORIES: [&str; 6] = ["/", "/bin", "/lib", "/usr", "/usr/bin", "/usr/lib"];
@@ -19,6 +17,7 @@ const PROGRAM_DIRECTORIES: [&str; 6] = ["/", "/bin", "/lib", "/usr", "/usr/bin",
 /// Adds the notes on an object that do not also apply to its `old` version, if it had one.
 pub(super) fn note(cluster: &mut Cluster, object: &Object, old: Option<&Object>) {
     note_ignored_fields(&mut cluster.runtime.notes, object, old);
+    note_images(&mut cluster.runtime.notes, object);
     let known = old.map(|old| assumptions(cluster, old)).unwrap_or_default();
     for note in assumptions(cluster, object) {
         if !known.contains(&note) {
@@ -43,7 +42,7 @@ fn note_ignored_fields(notes: &mut Notes, object: &Object, old: Option<&Object>)
 
 /// Returns a note on each thing outside the API that an object relies on.
 fn assumptions(cluster: &Cluster, object: &Object) -> Vec<Text> {
-    let mut notes: Vec<Text> = image_notes(object).collect();
+    let mut notes = Vec::new();
     // The spec of a PV has the same fields as a volume.
     let volumes = object.pod_spec().volumes().iter().chain([object.spec()]);
     notes.extend(volumes.filter_map(|volume| storage_note(cluster, Source::of(volume))));
@@ -52,23 +51,20 @@ fn assumptions(cluster: &Cluster, object: &Object) -> Vec<Text> {
     notes.extend(hidden_program_notes(object));
     notes.extend(repeated_claim_note(object));
     notes.extend(driver_note(cluster, object));
-    let claims = object.claim_templates().iter().chain([&**object]);
-    notes.extend(claims.filter_map(|claim| class_note(cluster, claim.class_name()?)));
     notes
 }
 
-fn image_notes(object: &Object) -> impl Iterator<Item = Text> {
-    object
-        .pod_spec()
-        .all_containers()
-        .map(ContainerExt::image)
-        .filter(|image| is_valid_image(image) && !surely_exists(image))
-        .map(|image| {
-            localized!(
-                "イメージ {image} は取得せず、存在するものとして扱う。",
-                "The image {image} is assumed to exist. Nothing is pulled."
-            )
-        })
+/// Says once for all images that they are not pulled, at the first that may not exist.
+fn note_images(notes: &mut Notes, object: &Object) {
+    let mut images = object.pod_spec().all_containers().map(ContainerExt::image);
+    if let Some(image) = images.find(|image| is_valid_image(image) && !surely_exists(image))
+        && notes.is_news("images")
+    {
+        notes.push(localized!(
+            "イメージは取得しない。{image} を含め、どのイメージも存在するものとして扱う。",
+            "Nothing is pulled. Every image is assumed to exist, including {image}."
+        ));
+    }
 }
 
 fn storage_note(cluster: &Cluster, source: Source) -> Option<Text> {
@@ -174,18 +170,4 @@ fn provisioner_note(name: &str) -> Text {
             "The provisioner {name} is assumed to run, whatever pods or settings it has."
         )
     }
-}
-
-/// Says that a class which the reader's tutorial takes for granted is missing, and will not appear.
-fn class_note(cluster: &Cluster, class: &str) -> Option<Text> {
-    let is_missing = is_well_known_class(class)
-        && cluster.store.get(&Kind::CLASS.key("", class)).is_none()
-        && !cluster.platform_classes.is_available(class)
-        && !platforms::has_volume_of(&cluster.store, class);
-    is_missing.then(|| {
-        localized!(
-            "このクラスターに StorageClass {class} はない。一覧は kubectl get sc で確認できる。",
-            "This cluster has no StorageClass {class}. kubectl get sc lists those that it has."
-        )
-    })
 }

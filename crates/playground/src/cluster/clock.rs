@@ -5,7 +5,7 @@
 
 use super::{
     Cluster, admission, forward, mirror, obstacles, platforms, protection, provisioner, recycler,
-    snapshots,
+    snapshots, stops,
 };
 use crate::controllers::{self, Api, Memory};
 use crate::limits;
@@ -118,6 +118,7 @@ impl Cluster {
         {
             self.advance_to(next.max(self.now() + Millis(1)));
         }
+        stops::explain_waits(self);
     }
 
     /// Runs the cluster until a node, a pod or a volume changes in a way that `kubectl get` shows,
@@ -192,6 +193,7 @@ impl Cluster {
         snapshots::sync(self);
         provisioner::sync(self);
         obstacles::sync(self);
+        stops::explain_default_class(self);
     }
 
     /// Runs an action as a controller, whose new objects go through admission as a user's do.

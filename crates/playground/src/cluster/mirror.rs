@@ -45,10 +45,11 @@ fn mirror_model(cluster: &mut Cluster) {
         old: old.as_deref(),
         printer: OnceCell::new(),
     };
-    nodes::mirror(cluster, &step);
     // A new PV refers to the version of its PVC.
     claims::mirror(cluster, &step);
     volumes::mirror(cluster, &step);
+    // A node names its volumes by their handles, which only their PVs have.
+    nodes::mirror(cluster, &step);
     for (id, pod) in step.new.pods() {
         if step.old.and_then(|old| old.pod(id)) != Some(pod) {
             mirror_pod(cluster, id, pod);
@@ -183,7 +184,8 @@ fn record(cluster: &mut Cluster, event: &Event) {
 /// Annotates a PVC with the provisioner of its class, as the PV controller does to hand it over.
 fn name_provisioner(store: &mut Store, key: &Key) {
     if let Some(class) = store.get(key).and_then(|claim| store.class_of(claim)) {
-        let provisioner = class.provisioner().into();
-        store.set(key, [(claim::PROVISIONER, provisioner)]);
+        let provisioner = Value::from(class.provisioner());
+        let annotations = [claim::PROVISIONER, claim::BETA_PROVISIONER];
+        store.set(key, annotations.map(|field| (field, provisioner.clone())));
     }
 }

@@ -1,4 +1,5 @@
-//! Holds a pod back for what the model does not know, and says why it cannot mount its PVCs.
+//! Holds a pod back for what the model does not know, and says why its PVCs are not bound or
+//! not mounted.
 //!
 //! There are two such obstacles: the PVC of an ephemeral volume belongs to somebody else, or the
 //! driver of a PV does not run.
@@ -8,7 +9,7 @@
 use super::{Cluster, drivers};
 use crate::controllers::foreign_claim;
 use crate::json::JsonExt;
-use crate::objects::ResourceExt;
+use crate::objects::{ClaimExt, ClassExt, ResourceExt};
 use crate::runtime::{NOT_BOUND, claim_error, unprocessed};
 use crate::store::{Key, Kind, Notice, Object, Store};
 use tsunagu_model::cluster::{Operation, PodId, VolumeId};
@@ -36,7 +37,11 @@ pub(super) fn sync(cluster: &mut Cluster) {
             continue;
         };
         let Some((node, scheduled_at)) = pod.node else {
+            let is_unschedulable = !pod.unschedulable.is_empty();
             hold_scheduling(cluster, object, id);
+            if is_unschedulable {
+                report_delayed_binding(&mut cluster.store, object);
+            }
             continue;
         };
         let volumes = pod.volumes.clone().unwrap_or_default();
@@ -61,6 +66,25 @@ fn hold_scheduling(cluster: &mut Cluster, pod: &Object, id: PodId) {
         let message = format!("0/{nodes} nodes are available: {error}. not found");
         let notice = Notice::warning("default-scheduler", "FailedScheduling", message);
         cluster.store.record_once(&pod.key, notice);
+    }
+}
+
+/// Records the PV controller's event on each PVC whose binding waits for the node of this pod.
+fn report_delayed_binding(store: &mut Store, pod: &Object) {
+    for (_, key) in pod.claims() {
+        let claim = store
+            .get(&key)
+            .filter(|claim| claim.volume_name().is_none());
+        let class = claim.and_then(|claim| store.class_of(claim));
+        if class.is_some_and(|class| !class.binds_immediately()) {
+            let message = format!("waiting for pod {} to be scheduled", pod.key.name);
+            let notice = Notice::normal(
+                "persistentvolume-controller",
+                "WaitForPodScheduled",
+                message,
+            );
+            store.record_once(&key, notice);
+        }
     }
 }
 

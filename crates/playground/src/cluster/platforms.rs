@@ -45,6 +45,12 @@ struct PlatformClass {
     manifest: Value,
 }
 
+impl PlatformClass {
+    fn kind(&self) -> Kind {
+        Kind::new(self.manifest.text("/kind")).unwrap_or(Kind::CLASS)
+    }
+}
+
 /// A regular expression for the names of provisioners.
 #[derive(Deserialize)]
 #[serde(try_from = "String")]
@@ -64,7 +70,7 @@ impl DriverPattern {
     }
 }
 
-/// The StorageClasses that appear when a PVC names them.
+/// The classes that appear when a PVC or a VolumeSnapshot names them.
 #[derive(Clone)]
 pub(super) struct PlatformClasses {
     /// Those that the cluster has never had, by name.
@@ -87,10 +93,6 @@ impl Default for PlatformClasses {
 }
 
 impl PlatformClasses {
-    pub(super) fn is_available(&self, name: &str) -> bool {
-        self.available.contains_key(name)
-    }
-
     /// Keeps a class from appearing, because the cluster has had one of its name.
     pub(super) fn withdraw(self: &mut Rc<Self>, name: &str) {
         Rc::make_mut(self).available.remove(name);
@@ -132,28 +134,46 @@ impl Cluster {
     }
 }
 
-/// Adds the StorageClasses that PVCs are waiting for. This runs after a whole command, which may
-/// have created the reader's own.
+/// Adds the classes that PVCs and VolumeSnapshots are waiting for. This runs after a whole command,
+/// which may have created the reader's own.
 pub(super) fn sync_classes(cluster: &mut Cluster) {
     let is_waiting = |claim: &Object| !claim.is_terminating() && claim.volume_name().is_none();
     for claim in cluster.store.select(Kind::CLAIM, is_waiting) {
         if let Some(name) = claim.class_name()
-            && let Some(&class) = cluster.platform_classes.available.get(name)
             && !has_volume_of(&cluster.store, name)
-            && cluster.store.list(Kind::CLASS).count() < limits::OBJECTS
         {
-            let uid = add_class(cluster, name, class).uid().into();
-            Rc::make_mut(&mut cluster.platform_classes).added.push(uid);
-            let platform = &class.platform;
-            cluster.runtime.notes.push(localized!(
-                "{platform} に付属する StorageClass {name} を追加した。これがないクラスターでは、PVC は Pending のままになる。",
-                "Added the StorageClass {name}, which comes with {platform}. On a cluster without it, the PVC would stay Pending."
-            ));
+            offer_class(cluster, Kind::CLASS, name);
         }
+    }
+    for snapshot in cluster.store.active(Kind::SNAPSHOT) {
+        let name = snapshot.text("/spec/volumeSnapshotClassName");
+        offer_class(cluster, Kind::SNAPSHOT_CLASS, name);
     }
 }
 
-/// Removes a StorageClass that has appeared by itself, if `manifest` is a valid one of its name.
+/// Adds a class and says so, if a platform has one of this name and the cluster does not.
+fn offer_class(cluster: &mut Cluster, kind: Kind, name: &str) {
+    if let Some(&class) = cluster.platform_classes.available.get(name)
+        && class.kind() == kind
+        && cluster.store.get(&kind.key("", name)).is_none()
+        && cluster.store.list(kind).count() < limits::OBJECTS
+    {
+        let uid = add_class(cluster, name, class).uid().into();
+        Rc::make_mut(&mut cluster.platform_classes).added.push(uid);
+        let user = if kind == Kind::CLASS {
+            "PVC"
+        } else {
+            "VolumeSnapshot"
+        };
+        let (platform, kind) = (&class.platform, kind.name());
+        cluster.runtime.notes.push(localized!(
+            "{platform} に付属する {kind} {name} を追加した。これがないクラスターでは、{user} は待ち続ける。",
+            "Added the {kind} {name}, which comes with {platform}. On a cluster without it, the {user} would keep waiting."
+        ));
+    }
+}
+
+/// Removes a class that has appeared by itself, if `manifest` is a valid one of its name.
 pub(super) fn make_way(cluster: &mut Cluster, key: &Key, manifest: &Value) -> Result {
     let object = cluster.store.get(key);
     if !object.is_some_and(|object| cluster.platform_classes.gives_way(object, manifest)) {
@@ -164,10 +184,10 @@ pub(super) fn make_way(cluster: &mut Cluster, key: &Key, manifest: &Value) -> Re
     without.check_create(key, manifest.clone())?;
     cluster.store = without;
 
-    let name = &key.name;
+    let (kind, name) = (key.kind.name(), &key.name);
     cluster.runtime.notes.push(localized!(
-        "自動で追加された StorageClass {name} を置き換えた。プロビジョニング済みの PV は変わらない。",
-        "Yours replaces the StorageClass {name} that was added. PVs that it has provisioned stay as they are."
+        "自動で追加された {kind} {name} を置き換えた。それを使って作成済みのものは変わらない。",
+        "Yours replaces the {kind} {name} that was added. What was created with that stays as it is."
     ));
     Ok(())
 }
@@ -189,10 +209,13 @@ pub(super) fn has_volume_of(store: &Store, class: &str) -> bool {
 }
 
 fn add_class(cluster: &mut Cluster, name: &str, class: &PlatformClass) -> Object {
-    let key = Kind::CLASS.key("", name);
+    let key = class.kind().key("", name);
     let object = cluster.store.create(&key, class.manifest.clone());
-    let command = prepare_class(cluster, &object);
-    cluster.model.notify(&command);
+    cluster.platform_classes.withdraw(name);
+    if key.kind == Kind::CLASS {
+        let command = prepare_class(cluster, &object);
+        cluster.model.notify(&command);
+    }
     object
 }
 
@@ -290,13 +313,15 @@ pub(super) fn note_differences(notes: &mut Notes, volume: &Object) {
 
 #[cfg(test)]
 mod tests {
-    use super::PlatformClasses;
+    use super::{Kind, PlatformClasses};
     use crate::Terminal;
     use tsunagu_i18n::Lang;
 
     #[test]
     fn every_class_provisions_a_valid_volume_that_a_pod_can_write_to() {
-        for class in PlatformClasses::default().available.keys() {
+        let mut classes = PlatformClasses::default().available;
+        classes.retain(|_, class| class.kind() == Kind::CLASS);
+        for class in classes.keys() {
             let output = Terminal::new(Lang::En).run(&format!(
                 "echo '{{apiVersion: v1, kind: Pod, metadata: {{name: a}}, spec: {{containers: \
                  [{{name: a, image: nginx, volumeMounts: [{{name: v, mountPath: /v}}]}}], volumes: \

@@ -2,12 +2,18 @@
 # crates/manifests/src/drivers.rs.
 # Source: the manifests and the documentation of each project.
 
-# The StorageClasses that come with a platform, without their parameters. Those that its users write
-# themselves, such as gp3, do not belong here.
+# The classes that come with a platform, without their parameters. One without a kind is a
+# StorageClass. Those that its users write themselves, such as gp3, do not belong here.
 classes:
   - platform: minikube
     names: [standard]
     manifest: {provisioner: k8s.io/minikube-hostpath}
+  - platform: CSI Hostpath Driver
+    names: [csi-hostpath-sc]
+    manifest: {provisioner: hostpath.csi.k8s.io, allowVolumeExpansion: true}
+  - platform: CSI Hostpath Driver
+    names: [csi-hostpath-snapclass]
+    manifest: {kind: VolumeSnapshotClass, driver: hostpath.csi.k8s.io, deletionPolicy: Delete}
   - platform: Docker Desktop
     names: [hostpath]
     manifest: {provisioner: docker.io/hostpath}

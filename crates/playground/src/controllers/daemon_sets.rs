@@ -2,8 +2,7 @@
 //!
 //! Source: Kubernetes v1.34 `pkg/controller/daemon`.
 //!
-//! Not modeled: the history, `minReadySeconds`, updating more than one pod at a time, and the
-//! tolerations for the pressure on a node.
+//! Not modeled: the history, `minReadySeconds`, and updating more than one pod at a time.
 
 use super::api::Api;
 use super::history::template_hash;
@@ -66,6 +65,9 @@ fn daemon_template(api: &mut Api<'_>, set: &Object) -> Value {
     let added = [
         (Taint::NOT_READY, "NoExecute"),
         (Taint::UNREACHABLE, "NoExecute"),
+        ("node.kubernetes.io/disk-pressure", "NoSchedule"),
+        ("node.kubernetes.io/memory-pressure", "NoSchedule"),
+        ("node.kubernetes.io/pid-pressure", "NoSchedule"),
         (Taint::UNSCHEDULABLE, "NoSchedule"),
     ]
     .map(|(key, effect)| json!({"key": key, "operator": "Exists", "effect": effect}));

@@ -10,17 +10,16 @@
 //! - The lease that has to expire before an API server is removed.
 
 use super::api::Api;
-use crate::json::non_empty;
-use crate::objects::{PodExt, ServiceExt};
+use crate::json::{JsonExt, non_empty};
+use crate::objects::{PodExt, ResourceExt, ServiceExt, meta, pod, service};
 use crate::runtime::{FailureDomains, node_address, selected_pods, target_port};
 use crate::seeds::{hash, suffix};
 use crate::store::{Key, Kind, Object, Store};
 use serde_json::{Value, json};
+use tsunagu_model::cluster::ZONE;
 
 /// The address of the load balancer in front of the API servers.
 pub(crate) const API_ADDRESS: &str = "192.0.2.10";
-
-const SERVICE_NAME: &str = "/metadata/labels/kubernetes.io~1service-name";
 
 /// Where a Service leads.
 struct Backends {
@@ -33,6 +32,28 @@ struct Backends {
 struct BackendAddress {
     ip: String,
     is_ready: bool,
+    /// `None` for an API server.
+    pod: Option<Object>,
+}
+
+impl BackendAddress {
+    /// Returns the fields that name its pod, which Endpoints and EndpointSlices share.
+    fn target(&self, service: &Object) -> Value {
+        let Some(pod) = &self.pod else {
+            return json!({});
+        };
+        let is_in_subdomain = pod.text(pod::SUBDOMAIN) == &*service.key.name;
+        json!({
+            "hostname": is_in_subdomain.then(|| pod.at(pod::HOSTNAME)),
+            "nodeName": pod.node_name(),
+            "targetRef": {
+                "kind": Kind::POD.name(),
+                "name": &*pod.key.name,
+                "namespace": &*pod.key.namespace,
+                "uid": pod.uid(),
+            },
+        })
+    }
 }
 
 pub(super) fn sync(api: &mut Api<'_>, domains: &FailureDomains) {
@@ -69,7 +90,11 @@ fn api_servers(service: &Object, domains: &FailureDomains) -> Backends {
         slice_name: service.key.name.to_string(),
         addresses: serving
             .chain(managed)
-            .map(|ip| BackendAddress { ip, is_ready: true })
+            .map(|ip| BackendAddress {
+                ip,
+                is_ready: true,
+                pod: None,
+            })
             .collect(),
         ports: vec![json!({"name": "https", "port": 6443, "protocol": "TCP"})],
     }
@@ -86,8 +111,11 @@ fn pod_backends(store: &Store, service: &Object) -> Backends {
             if addresses.is_empty() {
                 ports = target_ports(service, pod);
             }
-            let ip = ip.into();
-            addresses.push(BackendAddress { ip, is_ready });
+            addresses.push(BackendAddress {
+                ip: ip.into(),
+                is_ready,
+                pod: Some(pod.clone()),
+            });
         }
     }
     Backends {
@@ -111,7 +139,11 @@ fn publish_endpoints(api: &mut Api<'_>, service: &Object, backends: &Backends) -
     let with_readiness = |is_ready: bool| {
         let addresses = backends.addresses.iter();
         let matching = addresses.filter(|address| address.is_ready == is_ready);
-        non_empty(matching.map(|address| json!({"ip": address.ip})))
+        non_empty(matching.map(|address| {
+            let mut entry = address.target(service);
+            entry.set("/ip", &*address.ip);
+            entry
+        }))
     };
     let subsets = if backends.addresses.is_empty() {
         Value::Null
@@ -124,19 +156,38 @@ fn publish_endpoints(api: &mut Api<'_>, service: &Object, backends: &Backends) -
     };
 
     let key = service.key.sibling(Kind::ENDPOINTS, &service.key.name);
-    api.publish(&key, [("/subsets", subsets)]);
+    api.publish(
+        &key,
+        [
+            (meta::LABELS, inherited_labels(service)),
+            ("/subsets", subsets),
+        ],
+    );
     key
 }
 
 /// Writes the EndpointSlice of a Service, and returns its key.
 fn publish_slice(api: &mut Api<'_>, service: &Object, backends: Backends) -> Key {
-    let endpoints = backends.addresses.iter().map(
-        |address| json!({"addresses": [address.ip], "conditions": {"ready": address.is_ready}}),
-    );
+    let endpoint = |address: &BackendAddress| {
+        let is_ready = address.is_ready;
+        let conditions = json!({"ready": is_ready, "serving": is_ready, "terminating": false});
+        let mut entry = address.target(service);
+        let node = api.get(&Kind::NODE.key("", entry.text("/nodeName")));
+        entry.set("/addresses", [&*address.ip]);
+        entry.set("/conditions", conditions);
+        entry.set("/zone", node.and_then(|node| node.label(ZONE)));
+        entry
+    };
+    let mut labels = inherited_labels(service);
+    labels[service::NAME_LABEL] = json!(&*service.key.name);
     let fields = [
         ("/addressType", "IPv4".into()),
-        ("/endpoints", non_empty(endpoints)),
-        (SERVICE_NAME, json!(&*service.key.name)),
+        (
+            "/endpoints",
+            non_empty(backends.addresses.iter().map(endpoint)),
+        ),
+        (meta::LABELS, labels),
+        (meta::OWNER_REFERENCES, service.as_owner()),
         ("/ports", non_empty(backends.ports)),
     ];
 
@@ -145,4 +196,13 @@ fn publish_slice(api: &mut Api<'_>, service: &Object, backends: Backends) -> Key
         .sibling(Kind::ENDPOINT_SLICE, &backends.slice_name);
     api.publish(&key, fields);
     key
+}
+
+/// Returns the labels of a Service, with one more if it is headless.
+fn inherited_labels(service: &Object) -> Value {
+    let mut labels = service.at(meta::LABELS).clone();
+    if service.cluster_ip() == "None" {
+        labels["service.kubernetes.io/headless"] = "".into();
+    }
+    labels
 }

@@ -72,6 +72,8 @@ pub(super) fn sync(api: &mut Api<'_>, job: &Object) {
         let useful = missing_successes(job, &status).max(running);
         job.count("/spec/parallelism").min(useful)
     };
+    let ready = active.iter().filter(|pod| pod.is("Ready")).count() as u64;
+    status.set("/ready", ready.min(wanted));
     status.set("/active", non_zero(scale(api, job, active, wanted)));
 
     if let Some(outcome) = outcome {

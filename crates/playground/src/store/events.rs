@@ -79,6 +79,7 @@ impl Store {
             "count": 1,
             "firstTimestamp": now,
             "involvedObject": {
+                "apiVersion": about.kind.info().api_version,
                 "kind": about.kind.name(),
                 "name": &*about.name,
                 "namespace": about.kind.is_namespaced().then_some(&*about.namespace),
@@ -87,6 +88,7 @@ impl Store {
             "lastTimestamp": now,
             "message": notice.message,
             "reason": notice.reason,
+            "reportingComponent": notice.source,
             "source": {"component": notice.source},
             "type": if notice.is_warning { "Warning" } else { "Normal" },
         });

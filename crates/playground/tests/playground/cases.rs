@@ -81,3 +81,8 @@ fn fidelity() {
 fn walkthroughs() {
     check("walkthroughs");
 }
+
+#[test]
+fn fidelity_2() {
+    check("fidelity-2");
+}

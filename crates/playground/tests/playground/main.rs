@@ -135,6 +135,7 @@ transcripts!(
     host_mounts,
     prompt,
     admin,
+    stops,
     typos,
     not_simulated
 );
@@ -145,7 +146,7 @@ fn a_challenge_can_do_without_the_classes_of_platforms() {
     let app = APP.replace("accessModes:", "storageClassName: longhorn, accessModes:");
     terminal.write_file("app.yaml", &app);
     let text = terminal.run("k apply -f app.yaml").text;
-    assert!(text.contains("has no StorageClass longhorn"), "{text}");
+    assert!(text.contains("no StorageClass longhorn"), "{text}");
     assert_eq!(terminal.run("k get sc longhorn").status, Status::Failure);
 }
 
@@ -156,7 +157,7 @@ fn the_history_omits_the_setup() {
 }
 
 #[test]
-fn a_bad_file_gets_its_place_and_reason_and_changes_nothing() {
+fn a_bad_file_gets_its_place_and_reason() {
     for (from, to, expected) in [
         ("{name: solo}", "{name: solo", "app.yaml:38:"),
         (
@@ -183,9 +184,16 @@ fn a_bad_file_gets_its_place_and_reason_and_changes_nothing() {
     ] {
         let mut terminal = Terminal::new(Lang::En);
         terminal.write_file("app.yaml", &APP.replace(from, to));
-        let text = terminal.run("kubectl apply -f app.yaml").text;
+        let output = terminal.run("kubectl apply -f app.yaml");
+        let text = &output.text;
         assert!(text.contains(expected), "{text}");
-        assert_eq!(dump(&terminal), dump(&Terminal::new(Lang::En)));
+        // After a mistake, kubectl goes on with the other objects. A refusal takes them back.
+        let is_unchanged = dump(&terminal) == dump(&Terminal::new(Lang::En));
+        assert_eq!(
+            is_unchanged,
+            output.status == Status::NotSimulated,
+            "{text}"
+        );
     }
 }
 

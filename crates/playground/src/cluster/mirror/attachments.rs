@@ -41,9 +41,21 @@ fn mirror_drivers(store: &mut Store, step: &ModelStep<'_>) {
     for node in &mut nodes {
         let all = node.items(DRIVERS).iter();
         let running = all.filter(|driver| drivers::runs_csi(step.new, driver.text("/name")));
-        node.set(DRIVERS, non_empty(running.cloned()));
+        let registered = running.map(|driver| with_topology_key(driver, step.new));
+        node.set(DRIVERS, non_empty(registered));
     }
     replace_all(store, Kind::CSI_NODE, nodes, meta::SPEC);
+}
+
+/// Completes the entry of a driver in a CSINode with the label that says where a volume can go.
+fn with_topology_key(entry: &Value, world: &World) -> Value {
+    let name = entry.text("/name");
+    let mut drivers = world.drivers().iter();
+    let driver = drivers.find(|driver| driver.name.as_str() == name);
+    let key = driver.and_then(|driver| driver.topology_key.as_deref());
+    let mut entry = entry.clone();
+    entry.set("/topologyKeys", non_empty(key));
+    entry
 }
 
 /// Makes the objects of a cluster-scoped kind the `printed` ones. Of one that exists already, only

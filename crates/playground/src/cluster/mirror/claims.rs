@@ -93,8 +93,10 @@ fn complete_status(printed: &mut Value, object: &Object, claim: &Claim, world: &
         .conditions()
         .iter()
         .filter(|condition| is_custom_condition(condition));
-    let conditions = non_empty(custom.chain(printed.conditions()).cloned());
-    printed.set(meta::CONDITIONS, conditions);
+    let own = printed.conditions().iter().cloned();
+    let own = own.map(|condition| object.with_transition_time(condition, world.now()));
+    printed.set(meta::CONDITIONS, non_empty(custom.cloned().chain(own)));
+    add_allocation(printed, object);
 
     if let Some(volume) = claim.volume.and_then(|id| world.volume(id))
         && printed.phase() == "Bound"
@@ -104,5 +106,18 @@ fn complete_status(printed: &mut Value, object: &Object, claim: &Claim, world: &
     } else if object.at(claim::BIND_COMPLETED).is_string() {
         // That includes an exported PVC, which claims to have been bound.
         printed.set(meta::PHASE, "Lost");
+    }
+}
+
+/// Adds the size that the last expansion has asked for, and whether that still waits for the node.
+fn add_allocation(printed: &mut Value, object: &Object) {
+    const SIZE: &str = "/status/allocatedResources/storage";
+    printed.set(SIZE, object.at(SIZE).clone());
+    if printed.is("FileSystemResizePending") {
+        printed.set(SIZE, object.requested_storage().clone());
+        printed.set(
+            "/status/allocatedResourceStatuses/storage",
+            "NodeResizePending",
+        );
     }
 }

@@ -2,14 +2,18 @@
 
 use super::{ModelStep, fields_of};
 use crate::cluster::Cluster;
-use crate::json::JsonExt;
+use crate::json::{JsonExt, non_empty};
 use crate::objects::values::format_resource;
 use crate::objects::{ResourceExt, meta, node};
-use crate::runtime::{NODE_RESOURCES, VERSION, node_address};
+use crate::runtime::{NODE_RESOURCES, Runtime, Source, VERSION, node_address};
 use crate::store::Kind;
 use serde_json::{Value, json};
-use tsunagu_model::cluster::Node;
+use tsunagu_model::cluster::{Node, VolumeId};
 use tsunagu_model::names::NodeId;
+
+/// The annotation by which a kubelet leaves attaching to the controller.
+const ATTACH_DETACH: &str =
+    "/metadata/annotations/volumes.kubernetes.io~1controller-managed-attach-detach";
 
 pub(super) fn mirror(cluster: &mut Cluster, step: &ModelStep<'_>) {
     for (id, node) in step.new.nodes() {
@@ -27,6 +31,7 @@ pub(super) fn mirror(cluster: &mut Cluster, step: &ModelStep<'_>) {
         if node.removed_at.is_none() {
             let mut printed = step.print(Kind::NODE, "", &node.spec.name);
             describe_machine(&mut printed, id);
+            list_volumes(&mut printed, node, &cluster.runtime);
             write(cluster, printed);
         }
     }
@@ -38,10 +43,30 @@ fn describe_machine(node: &mut Value, id: NodeId) {
         .into_iter()
         .map(|(name, amount)| (name, format_resource(amount * 1000)))
         .collect();
+    let message = if node.is("Ready") {
+        "kubelet is posting ready status"
+    } else {
+        "Kubelet stopped posting node status."
+    };
+    node.set(ATTACH_DETACH, "true");
     node.set("/status/addresses", addresses);
+    node.set("/status/conditions/0/message", message);
     node.set("/status/nodeInfo/kubeletVersion", VERSION);
     node.set("/status/allocatable", capacity.clone());
     node.set("/status/capacity", capacity);
+}
+
+/// Lists the disks that are attached to a node, and those that it uses.
+fn list_volumes(printed: &mut Value, node: &Node, runtime: &Runtime) {
+    let unique_name = |id: &VolumeId| match runtime.source(*id)? {
+        Source::Disk(disk) => Some(format!("kubernetes.io/csi/{disk}")),
+        Source::Export(..) | Source::Host(_) => None,
+    };
+    let attached = node.volumes_attached.iter().filter_map(unique_name);
+    let attached = attached.map(|name| json!({"devicePath": "", "name": name}));
+    let in_use = node.volumes_in_use.iter().filter_map(unique_name);
+    printed.set("/status/volumesAttached", non_empty(attached));
+    printed.set("/status/volumesInUse", non_empty(in_use));
 }
 
 /// Updates the Node object, or registers it if there is none.

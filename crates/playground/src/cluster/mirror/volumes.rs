@@ -8,6 +8,8 @@ use crate::objects::{ResourceExt, VolumeExt, claim, meta, volume};
 use crate::store::{DeleteOptions, Kind, Object};
 use serde_json::{Value, json};
 use tsunagu_model::cluster::{Volume, VolumeId};
+use tsunagu_model::time::Millis;
+use tsunagu_printer::yaml::timestamp;
 
 pub(super) fn changed<'a>(step: &ModelStep<'a>) -> impl Iterator<Item = (VolumeId, &'a Volume)> {
     let old = step.old;
@@ -40,7 +42,7 @@ fn mirror_volume(cluster: &mut Cluster, id: VolumeId, volume: &Volume, printed: 
         cluster.store.delete(&object.key, DeleteOptions::default());
     }
 
-    let mut fields = size_and_status(printed, &object);
+    let mut fields = size_and_status(printed, &object, cluster.now());
     if let Some(claim) = claim.filter(|claim| !refers_to(&object, claim)) {
         if object.claim_ref().is_null() {
             let annotation = (claim::BOUND_BY_CONTROLLER, "yes".into());
@@ -75,12 +77,15 @@ fn add_storage(cluster: &mut Cluster, id: VolumeId, object: &Object, claim: Opti
         .add_volume(&cluster.model, id, object, contents);
 }
 
-fn size_and_status(mut printed: Value, object: &Object) -> Vec<(&'static str, Value)> {
+fn size_and_status(mut printed: Value, object: &Object, now: Millis) -> Vec<(&'static str, Value)> {
+    const PHASE_SINCE: &str = "/status/lastPhaseTransitionTime";
     // The controller never writes the reason, and the message only with a new phase.
     printed.set_default(meta::REASON, object.at(meta::REASON).clone());
     if printed.phase() == object.phase() {
         printed.set_default(meta::MESSAGE, object.at(meta::MESSAGE).clone());
+        printed.set(PHASE_SINCE, object.at(PHASE_SINCE).clone());
     }
+    printed.set_default(PHASE_SINCE, timestamp(now));
     fields_of(&printed, &[volume::CAPACITY, meta::STATUS])
 }
 

@@ -160,9 +160,13 @@ impl PodSync<'_> {
         let start_time = self.pod.node.map(|(_, since)| timestamp(since));
         status.set("/startTime", start_time);
         status.set("/phase", self.phase());
-        if self.has_volumes() {
-            json_patch::merge(status, &self.addresses());
+        let mut addresses = self.addresses();
+        if !self.has_volumes() {
+            // The sandbox, which has the address, is created only after the mounts.
+            addresses.set("/podIP", Value::Null);
+            addresses.set("/podIPs", Value::Null);
         }
+        json_patch::merge(status, &addresses);
         let failure = self.sandbox().failure.as_ref();
         status.set("/reason", failure.map(|failure| failure.reason));
         status.set("/message", failure.map(|failure| &*failure.message));
@@ -184,10 +188,9 @@ impl PodSync<'_> {
 
     /// Returns the fields of the status that have the addresses of the pod and of its node.
     pub(super) fn addresses(&self) -> Value {
-        json!({
-            "hostIP": self.pod.node_id().map(node_address),
-            "podIP": pod_address(self.world, self.id, self.sandbox()),
-        })
+        let host = self.pod.node_id().map(node_address);
+        let own = pod_address(self.world, self.id, self.sandbox());
+        json!({"hostIP": host, "hostIPs": [{"ip": host}], "podIP": own, "podIPs": [{"ip": own}]})
     }
 
     /// `status` has the containers as they were last reported, which is all that the control plane
@@ -202,15 +205,26 @@ impl PodSync<'_> {
             && (!self.is_connected() || self.are_probes_passing());
         let is_ready = are_ready && self.node().is_some_and(Node::is_ready) && self.pod.is_active();
 
-        let condition = |name: &str, holds: bool| json!({"type": name, "status": if holds { "True" } else { "False" }});
+        let condition = |name: &str, holds: bool| {
+            let condition = json!({"type": name, "status": if holds { "True" } else { "False" }});
+            self.object
+                .with_transition_time(condition, self.world.now())
+        };
+        let readiness = |name: &str, holds: bool| {
+            let mut condition = condition(name, holds);
+            condition.set("/reason", (!are_ready).then(|| unready_reason(status)));
+            condition
+        };
         let mut scheduled = condition("PodScheduled", true);
         scheduled.set("/lastTransitionTime", timestamp(scheduled_at));
         json!([
-            condition("PodReadyToStartContainers", self.has_volumes()),
+            condition(
+                "PodReadyToStartContainers",
+                self.has_volumes() && !self.pod.is_finished()
+            ),
             condition("Initialized", is_initialized),
-            self.object
-                .with_transition_time(condition("Ready", is_ready), self.world.now()),
-            condition("ContainersReady", are_ready),
+            readiness("Ready", is_ready),
+            readiness("ContainersReady", are_ready),
             scheduled,
         ])
     }
@@ -220,11 +234,23 @@ impl PodSync<'_> {
         if self.pod.unschedulable.is_empty() {
             return Value::Null;
         }
-        json!([{
+        let condition = json!({
             "type": "PodScheduled",
             "status": "False",
             "reason": "Unschedulable",
             "message": unschedulable_message(self.world, self.pod, &self.pod.unschedulable),
-        }])
+        });
+        json!([self
+            .object
+            .with_transition_time(condition, self.world.now())])
+    }
+}
+
+/// Returns why the containers of a pod with this status are not ready.
+fn unready_reason(status: &Value) -> &'static str {
+    match status.text("/phase") {
+        "Succeeded" => "PodCompleted",
+        "Failed" => "PodFailed",
+        _ => "ContainersNotReady",
     }
 }
