@@ -71,7 +71,9 @@ impl Binaries {
         &self.version
     }
 
-    pub(crate) fn path(&self, binary: &str) -> PathBuf {
+    /// Returns the path of a program such as `kubectl`.
+    #[must_use]
+    pub fn path(&self, binary: &str) -> PathBuf {
         lookup(&self.dirs, binary).unwrap_or_else(|| binary.into())
     }
 

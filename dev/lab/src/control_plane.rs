@@ -33,6 +33,9 @@ pub(crate) struct Flags {
     /// accounts for most writes in an idle cluster.
     pub(crate) leader_elect: bool,
     pub(crate) disable_force_detach: bool,
+    /// Enables the admission plugin that gives each pod a token. It rejects the pods of a new
+    /// namespace until that has its default ServiceAccount.
+    pub(crate) service_accounts: bool,
     pub(crate) speed: Speed,
 }
 
@@ -172,8 +175,14 @@ impl ControlPlane {
         let Flags {
             leader_elect,
             disable_force_detach,
+            service_accounts,
             ..
         } = self.flags;
+        let disabled_plugins = if service_accounts {
+            ""
+        } else {
+            "ServiceAccount"
+        };
         let client =
             format!("--kubeconfig=admin.kubeconfig --secure-port=0 --leader-elect={leader_elect}");
         match binary {
@@ -188,7 +197,7 @@ impl ControlPlane {
                 --token-auth-file=tokens.csv --authorization-mode=RBAC
                 --service-account-issuer=https://kubernetes.default.svc
                 --service-account-key-file=tls.crt --service-account-signing-key-file=tls.key
-                --disable-admission-plugins=ServiceAccount --allow-privileged
+                --disable-admission-plugins={disabled_plugins} --allow-privileged
                 --service-cluster-ip-range=10.96.0.0/16 --endpoint-reconciler-type=none",
                 self.port
             ),

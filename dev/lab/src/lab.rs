@@ -8,15 +8,17 @@ use anyhow::{Context, Result, anyhow, ensure};
 use kube::api::DeleteParams;
 use kube::config::{KubeConfigOptions, Kubeconfig};
 use serde_json::json;
+use std::ffi::OsStr;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 use std::sync::{Arc, Mutex, MutexGuard};
-use std::thread;
 use std::time::{Duration, Instant};
+use std::{env, thread};
 use tokio::runtime::{self, Runtime};
 use tsunagu_model::cluster::{CsiDriver, NodeSpec, VolumeLimit};
 use tsunagu_model::names::{Name, Zone};
+use tsunagu_playground::{Placement, STORAGE_CLASSES};
 
 /// The timeout for all waits. It is far longer than any of them should take, even on a busy
 /// machine.
@@ -42,16 +44,26 @@ impl Lab {
     ///
     #[doc = concat!("```yaml\n", include_str!("classes.yaml"), "```")]
     pub fn start(binaries: &Binaries) -> Result<Lab> {
-        let lab = Lab::empty(binaries, Flags::default())?;
+        Lab::with_classes(binaries, Flags::default(), include_str!("classes.yaml"))
+    }
+
+    /// Starts a cluster with the same nodes, and with the StorageClasses of the playground. As on
+    /// any real cluster, its pods get the token of a ServiceAccount.
+    pub fn like_playground(binaries: &Binaries) -> Result<Lab> {
+        let flags = Flags {
+            service_accounts: true,
+            ..Flags::default()
+        };
+        Lab::with_classes(binaries, flags, STORAGE_CLASSES)
+    }
+
+    fn with_classes(binaries: &Binaries, flags: Flags, classes: &str) -> Result<Lab> {
+        let lab = Lab::empty(binaries, flags)?;
         for (driver, _) in drivers()? {
             lab.block_on(lab.fakes.add_driver(&driver))?;
         }
-        lab.apply(include_str!("classes.yaml"))?;
-        for (node, zone) in [
-            ("node-a", "zone-1"),
-            ("node-b", "zone-1"),
-            ("node-c", "zone-2"),
-        ] {
+        lab.apply(classes)?;
+        for (node, zone) in Placement::DEFAULT_NODES {
             lab.add_node(node, zone)?;
         }
         Ok(lab)
@@ -171,6 +183,20 @@ impl Lab {
         check_output(args, self.command(args).output()?)
     }
 
+    /// Returns a shell that will run `script`, in which `kubectl` acts as the admin.
+    pub fn shell(&self, script: &str) -> Result<Command> {
+        let kubectl_dir = self.kubectl.parent().map(Path::to_owned);
+        let inherited_path = env::var_os("PATH").unwrap_or_default();
+        let path = kubectl_dir
+            .into_iter()
+            .chain(env::split_paths(&inherited_path));
+        let mut shell = self.as_admin("sh");
+        shell
+            .args(["-c", script])
+            .env("PATH", env::join_paths(path)?);
+        Ok(shell)
+    }
+
     /// Runs `kubectl apply` on YAML or JSON manifests.
     pub fn apply(&self, manifests: &str) -> Result<()> {
         // Validation would make the API server build its OpenAPI document, which takes seconds.
@@ -285,12 +311,17 @@ impl Lab {
     }
 
     pub(crate) fn command(&self, args: &str) -> Command {
-        let mut kubectl = Command::new(&self.kubectl);
-        kubectl
-            .env("KUBECONFIG", &self.kubeconfig)
-            .env("KUBECACHEDIR", self.kubeconfig.with_file_name("cache"));
+        let mut kubectl = self.as_admin(&self.kubectl);
         kubectl.args(args.split_whitespace());
         kubectl
+    }
+
+    fn as_admin(&self, program: impl AsRef<OsStr>) -> Command {
+        let mut command = Command::new(program);
+        command
+            .env("KUBECONFIG", &self.kubeconfig)
+            .env("KUBECACHEDIR", self.kubeconfig.with_file_name("cache"));
+        command
     }
 }
 

@@ -16,8 +16,8 @@ use std::fs::{self, File};
 use std::os::unix::process::CommandExt;
 use std::path::Path;
 use std::process::{Command, Stdio};
+use std::thread;
 use std::time::{Duration, Instant};
-use std::{env, thread};
 use tsunagu_model::cluster::{CsiDriver, HOSTNAME, Label, NodeSpec, ZONE};
 use tsunagu_model::names::Zone;
 
@@ -470,20 +470,10 @@ impl<'a> Cluster<'a> {
         self.log(format!("$ {command}"));
         let output_path = self.lab.kubeconfig().with_file_name("command.log");
         let file = File::create(&output_path)?;
-        let kubectl_dir = self.lab.kubectl_path().parent().map(Path::to_owned);
-        let inherited_path = env::var_os("PATH").unwrap_or_default();
-        let path = kubectl_dir
-            .into_iter()
-            .chain(env::split_paths(&inherited_path));
-        let mut child = Command::new("sh")
-            .args(["-c", command])
+        let mut child = self
+            .lab
+            .shell(command)?
             .current_dir(directory)
-            .env("PATH", env::join_paths(path)?)
-            .env("KUBECONFIG", self.lab.kubeconfig())
-            .env(
-                "KUBECACHEDIR",
-                self.lab.kubeconfig().with_file_name("cache"),
-            )
             .process_group(0)
             .stdin(Stdio::null())
             .stdout(file.try_clone()?)

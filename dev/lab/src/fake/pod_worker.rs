@@ -15,6 +15,10 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tsunagu_model::cluster::ExpansionSupport;
 
+/// The addresses that every pod reports for its node and for itself.
+const NODE_ADDRESS: &str = "192.0.2.1";
+const POD_ADDRESS: &str = "10.244.0.1";
+
 /// How long containers take to start or stop.
 const CONTAINER_DELAY: Duration = Duration::from_secs(1);
 const ACCELERATED_CONTAINER_DELAY: Duration = Duration::from_millis(100);
@@ -436,12 +440,18 @@ impl PodWorker {
             let status = if is_true { "True" } else { "False" };
             json!({"type": kind, "status": status, "reason": reason, "lastTransitionTime": now()})
         };
+        // A pod has an address once its volumes are mounted. Nothing ever connects to one.
+        let address = (phase != "Pending").then(|| json!([{"ip": POD_ADDRESS}]));
         let status = json!({
             "phase": phase,
+            "hostIP": NODE_ADDRESS,
+            "hostIPs": [{"ip": NODE_ADDRESS}],
+            "podIP": address.as_ref().map(|_| POD_ADDRESS),
+            "podIPs": address,
             "startTime": start_time.map_or_else(now, str::to_owned),
             "conditions": [
                 condition("PodReadyToStartContainers", ready, None),
-                {"type": "Initialized", "status": "True"},
+                condition("Initialized", true, None),
                 condition("Ready", ready, reason),
                 condition("ContainersReady", ready, reason),
                 {"type": "PodScheduled", "status": "True"},

@@ -1,0 +1,117 @@
+//! Compares whole outputs of the playground with those of real kubectl on a real control plane.
+//!
+//! Both sides run the [`session`], and may differ only in the listed [`exceptions`]. The real side
+//! is recorded in `kubectl.txt`, so most of this needs no control plane. To record it again, run
+//! `UPDATE_EXPECT=1 cargo test -p tsunagu-lab --test cluster_playground -- --ignored`.
+
+mod exceptions;
+mod flags;
+mod session;
+
+use anyhow::{Context, Result};
+use exceptions::Exceptions;
+use serde::de::DeserializeOwned;
+use session::{Answer, Session};
+use similar::TextDiff;
+use std::collections::BTreeSet;
+use std::{env, fs};
+use tsunagu_i18n::Lang;
+use tsunagu_lab::{Binaries, Lab};
+use tsunagu_manifests::json::parse_like_kubectl;
+use tsunagu_playground::Terminal;
+
+const RECORDING: &str = concat!(
+    env!("CARGO_MANIFEST_DIR"),
+    "/tests/cluster_playground/kubectl.txt"
+);
+
+#[test]
+fn playground_answers_as_recorded() -> Result<()> {
+    let (real, simulated) = (recorded()?, run_in_playground(&Session::read()?)?);
+    let exceptions = Exceptions::read()?;
+    assert_same(&real, &simulated, &exceptions);
+    let unused = exceptions.unused(real.iter().chain(&simulated));
+    assert!(unused.is_empty(), "these are not needed: {unused:#?}");
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a control plane: cargo xtask test cluster"]
+fn slow_playground_answers_as_a_real_cluster() -> Result<()> {
+    let session = Session::read()?;
+    let real = run_in_lab(&session)?;
+    if env::var_os("UPDATE_EXPECT").is_some() {
+        fs::write(
+            RECORDING,
+            String::from_iter(real.iter().map(Answer::to_string)),
+        )?;
+    }
+    assert_same(&real, &run_in_playground(&session)?, &Exceptions::read()?);
+    Ok(())
+}
+
+#[test]
+fn every_kind_is_compared() -> Result<()> {
+    let kinds = Terminal::new(Lang::En).run("kubectl api-resources").text;
+    let rows = kinds.lines().skip(1);
+    let mut uncompared: BTreeSet<&str> = rows.filter_map(|row| row.split(' ').last()).collect();
+    for object in recorded()?.iter().filter_map(Answer::object) {
+        uncompared.remove(object["kind"].as_str().unwrap_or_default());
+    }
+    assert_eq!(Vec::from_iter(uncompared), Session::read()?.other_kinds);
+    Ok(())
+}
+
+fn assert_same(real: &[Answer], simulated: &[Answer], exceptions: &Exceptions) {
+    assert_eq!(real.len(), simulated.len(), "the recording is out of date");
+
+    let mut differences = String::new();
+    for (real, simulated) in real.iter().zip(simulated) {
+        assert_eq!(
+            real.command, simulated.command,
+            "the recording is out of date"
+        );
+        let expected = exceptions.expected_from(real);
+        let actual = exceptions.normalize(simulated);
+        if expected != actual {
+            let diff = TextDiff::from_lines(&expected, &actual);
+            let hunks = diff.unified_diff().context_radius(1).to_string();
+            differences += &format!("$ {}\n{hunks}", real.command);
+        }
+    }
+    assert!(
+        differences.is_empty(),
+        "- is kubectl, + the playground\n{differences}"
+    );
+}
+
+fn recorded() -> Result<Vec<Answer>> {
+    Ok(Answer::parse_all(&fs::read_to_string(RECORDING)?))
+}
+
+fn run_in_playground(session: &Session) -> Result<Vec<Answer>> {
+    let mut terminal = Terminal::new(Lang::En);
+    for (name, text) in session.files() {
+        terminal.write_file(&name, &text);
+    }
+    session.run(|line| Ok(terminal.run(line).text))
+}
+
+fn run_in_lab(session: &Session) -> Result<Vec<Answer>> {
+    let lab = Lab::like_playground(&Binaries::find()?)?;
+    let directory = lab.kubeconfig().with_file_name("files");
+    fs::create_dir(&directory)?;
+    for (name, text) in session.files() {
+        fs::write(directory.join(name), text)?;
+    }
+    session.run(|line| {
+        let output = lab.shell(line)?.current_dir(&directory).output()?;
+        Ok(String::from_utf8(output.stdout)?)
+    })
+}
+
+fn parse_yaml<T: DeserializeOwned>(text: &str) -> Result<T> {
+    let mut documents = parse_like_kubectl(text).map_err(anyhow::Error::msg)?;
+    let document = documents.pop().context("the file is empty")?;
+    Ok(serde_json::from_value(document.value)?)
+}
