@@ -502,7 +502,7 @@ impl<'s> Analysis<'_, 's> {
         };
         let pending = (state.observed).filter(|_| after == Destination::Empty && !is_removed);
         let has_no_source = state.creation != Some(Creation::MatchingVolume)
-            && !state.observed.is_some_and(Claim::has_data_source);
+            && !state.observed.is_some_and(|it| it.has_data_source);
         let is_empty = after == Destination::Empty && has_no_source;
         let unbound = state.observed.filter(|claim| {
             is_empty && self.index.volume_of(claim).is_none() && state.volume.is_none()

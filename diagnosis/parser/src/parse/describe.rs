@@ -305,6 +305,7 @@ impl<'e, 't> Description<'e, 't> {
         update(&mut claim.modes, parsed(self.fact("Access Modes")));
         update(&mut claim.class, self.fact("StorageClass"));
         update(&mut claim.volume_mode, parsed(self.fact("VolumeMode")));
+        claim.has_data_source |= self.has("DataSource");
         update(&mut claim.used_by, self.used_by());
         update(&mut claim.selected_node, selected_node);
         update(

@@ -138,10 +138,18 @@ impl Header {
         }
     }
 
-    /// Returns whether a line that is not recognized may still be a row of this table.
+    /// Returns whether a line that is not recognized may still be a row of this table. Besides an
+    /// age, a row has a status or a count such as `1/2` after its name, unlike a prompt or a remark.
     pub(crate) fn resembles_row(&self, line: &str) -> bool {
-        let mut words = line.split_ascii_whitespace();
-        self.has("AGE") && self.kind != Kind::Other && words.any(|it| parse_age(it).is_some())
+        let cells = || line.split_ascii_whitespace().skip(1);
+        let is_count = |cell: &str| {
+            cell.split_once('/')
+                .is_some_and(|(ready, _)| ready.parse::<u32>().is_ok())
+        };
+        self.has("AGE")
+            && self.kind != Kind::Other
+            && cells().any(|cell| parse_age(cell).is_some())
+            && cells().any(|cell| cell.starts_with(char::is_uppercase) || is_count(cell))
     }
 
     fn has(&self, column: &str) -> bool {

@@ -221,8 +221,14 @@ impl<'a> Simulation<'a> {
 
     /// Lets a PVC whose provisioning fails bind to the PV that is reserved for it, if that fits. The
     /// simulator stalls the binding along with the provisioning, but a real cluster does not.
+    ///
+    /// This is only for a PVC with a selector, which asks for an existing PV. Any other wants a new
+    /// volume, so its provisioner has to be repaired, however well a stranger's PV would fit.
     fn bypass_provisioner(&mut self, pv: &VolumeRef) -> Option<()> {
         let claim = pv.claim.find_claim(&self.world)?;
+        if self.world.claim(claim)?.spec.selector.is_empty() {
+            return None;
+        }
         let volume = self.world.volume_named(&name(&pv.name)?)?;
         let provision = Operation::Provision(claim);
         let blockers = self.world.goal_blockers(Goal::Claim(claim));

@@ -255,7 +255,15 @@ fn a_table_row_is_either_read_or_keeps_the_answer_from_being_healthy() {
     let paste = case("field/Y14").text();
     assert_eq!(diagnose(&paste).object, "pv/log-pv01");
     let healthy = paste.replace("Terminating", "Bound");
-    assert_eq!(diagnose(&healthy).resolution, Resolution::Healthy);
+    for remark in [
+        "",
+        "~/infra on main took 2s",
+        "+ sleep 5s",
+        "I restarted it 10m ago",
+    ] {
+        let paste = format!("{}\n{remark}", healthy.trim_end());
+        assert_eq!(diagnose(&paste).resolution, Resolution::Healthy, "{remark}");
+    }
 
     for (intact, damaged) in [
         ("Terminating", "Terminat..."),

@@ -89,7 +89,7 @@ fn volumes_for(claim: &Claim, observed: &ObservedState) -> Vec<String> {
         "Released",
         &format!("capacity: {{storage: 9Ti}}, {claim_ref}"),
     );
-    let has_no_rival = observed.volumes.iter().all(Volume::is_bound) && !claim.has_data_source();
+    let has_no_rival = observed.volumes.iter().all(Volume::is_bound) && !claim.has_data_source;
     let size = claim.request.value().filter(|_| has_no_rival);
     let available = size.map(|size| volume("Available", &format!("capacity: {{storage: {size}}}")));
     Vec::from_iter([released].into_iter().chain(available))
@@ -254,4 +254,38 @@ fn a_merged_answer_names_the_pv_that_only_one_of_its_pvcs_may_need() {
     let answer = diagnose_one(&input.concat());
     assert_eq!(answer.object, "pvc/a");
     assert!(names_volume(&answer), "{answer:#?}");
+}
+
+#[test]
+fn a_failing_provisioner_is_repaired_before_a_pv_of_another_class_is_taken() {
+    let error = "failed to provision volume with StorageClass \"fast\": UnauthorizedOperation";
+    let input = [
+        claim("data", "1Gi"),
+        volume("Available", "capacity: {storage: 1Gi}"),
+        provisioning_error("data", error),
+    ];
+    let answer = diagnose_one(&input.concat());
+    let first = &answer.fixes[0];
+    assert!(!first.commands.concat().contains("patch pv"), "{first:#?}");
+    assert_contains(&warnings(first).concat(), VOLUME);
+}
+
+#[test]
+fn a_restored_volume_is_not_called_empty() {
+    let described = |source: &str| {
+        let fixes = diagnose_one(&format!(
+            "Name: data\nNamespace: shop\nStorageClass: gone\nStatus: Pending\nVolume:\n{source}\
+             Used By: <none>\nEvents:\n  Warning  ProvisioningFailed  8s  \
+             persistentvolume-controller  storageclass.storage.k8s.io \"gone\" not found\n"
+        ))
+        .fixes;
+        fixes
+            .iter()
+            .flat_map(warnings)
+            .any(|it| it.contains("empty"))
+    };
+    assert!(described(""));
+    assert!(!described(
+        "DataSource:\n  Kind: VolumeSnapshot\n  Name: nightly\n"
+    ));
 }

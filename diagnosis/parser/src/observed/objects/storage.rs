@@ -30,6 +30,8 @@ objects! {
         /// Whether it explicitly sets `storageClassName: ""`, and so does not get the default
         /// StorageClass.
         classless: bool,
+        /// Whether a snapshot or another source fills its new volume.
+        has_data_source: bool,
         /// The pods that use it.
         used_by: Option<Fact<Vec<String>>>,
         /// The node that the scheduler selected for it.
@@ -134,12 +136,6 @@ impl Claim {
     /// Returns whether it selects its PV by label.
     pub fn has_selector(&self) -> bool {
         self.selector.value().is_some_and(|it| !it.is_empty())
-    }
-
-    /// Returns whether its manifest has a snapshot or another source for the data of its volume.
-    pub fn has_data_source(&self) -> bool {
-        let mut fields = self.meta.unmodeled.iter();
-        fields.any(|path| path.starts_with("spec.dataSource"))
     }
 
     /// Whether a Job owns it, so that it is garbage-collected with that Job.

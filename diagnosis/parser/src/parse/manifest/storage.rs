@@ -39,6 +39,8 @@ pub(super) fn read_claim(manifest: &YamlNode<'_>, claim: &mut Claim) {
     claim.classless = class.as_ref().is_some_and(|class| class.value.is_empty());
     claim.class = class.or_else(|| fact("", spec_line));
     claim.volume_mode = parsed(text_fact(manifest, &["spec", "volumeMode"]));
+    let mut unmodeled = claim.meta.unmodeled.iter();
+    claim.has_data_source = unmodeled.any(|path| path.starts_with("spec.dataSource"));
     let requirements = manifest.at(&["spec", "selector"]).map(selector);
     claim.selector = Some(Fact::new(requirements.unwrap_or_default(), spec_line));
 
