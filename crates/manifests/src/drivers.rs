@@ -4,7 +4,7 @@
 //! Source: the capability table at <https://kubernetes-csi.github.io/docs/drivers.html>, and the
 //! CSIDriver object that each project ships.
 
-use tsunagu_model::cluster::{CsiDriver, MultiNodeSupport};
+use tsunagu_model::cluster::{CsiDriver, ExpansionSupport, MultiNodeSupport};
 use tsunagu_model::names::Name;
 use tsunagu_model::volume::VolumeBindingMode;
 
@@ -190,6 +190,13 @@ impl DriverFamily {
                 multi_node: MultiNodeSupport::Always,
                 ..CsiDriver::local(name)
             },
+            // So does the sample CSI driver, which also clones and expands its volumes.
+            DriverFamily::Local if name.as_str() == "hostpath.csi.k8s.io" => CsiDriver {
+                multi_node: MultiNodeSupport::Always,
+                supports_cloning: true,
+                expansion: ExpansionSupport::Online,
+                ..CsiDriver::local(name)
+            },
             DriverFamily::Local => CsiDriver {
                 supports_cloning: name.as_str().contains(".csi."),
                 ..CsiDriver::local(name)
@@ -210,6 +217,7 @@ mod tests {
     fn only_the_host_path_provisioners_of_test_clusters_accept_every_mode() {
         for (name, is_accepted) in [
             ("k8s.io/minikube-hostpath", true),
+            ("hostpath.csi.k8s.io", true),
             ("rancher.io/local-path", false),
         ] {
             let driver = DriverFamily::of(name)

@@ -71,8 +71,8 @@ fn storage_note(cluster: &Cluster, source: Source) -> Option<Text> {
     match source {
         Source::Export(server, path) if serving_node(&cluster.model, &server).is_some() => {
             Some(localized!(
-                "{server}{path} はノードのディレクトリで、存在してエクスポート済みのものとして扱う。ここでは、そのノードが停止してもアクセスできる。",
-                "{server}{path} is a directory of a node, and is assumed to exist and to be exported. Here, it stays available while that node is down."
+                "{server}{path} はノードのディレクトリで、存在すればエクスポート済みのものとして扱う。ここでは、そのノードが停止してもアクセスできる。",
+                "{server}{path} is a directory of a node, and is assumed to be exported if it exists. Here, it stays available while that node is down."
             ))
         }
         Source::Export(server, path) => Some(localized!(

@@ -34,7 +34,7 @@ impl Cluster {
         let mut cluster = Cluster::with_world(world.clone(), Placement::of(&world), lang);
         for class in Printer::new(&world, &[]).manifests(Kind::CLASS.name(), |_| true) {
             let key = Kind::CLASS.key("", class.name());
-            cluster.platform_classes.withdraw(&key.name);
+            cluster.platform_classes.withdraw(&key);
             cluster.add(&key, class);
         }
         let authored = authored_objects(&world).into_iter();

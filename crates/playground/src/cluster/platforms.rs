@@ -93,9 +93,16 @@ impl Default for PlatformClasses {
 }
 
 impl PlatformClasses {
-    /// Keeps a class from appearing, because the cluster has had one of its name.
-    pub(super) fn withdraw(self: &mut Rc<Self>, name: &str) {
-        Rc::make_mut(self).available.remove(name);
+    fn get(&self, key: &Key) -> Option<&'static PlatformClass> {
+        let class = self.available.get(&*key.name)?;
+        (class.kind() == key.kind).then_some(class)
+    }
+
+    /// Keeps a class from appearing, because the cluster now has an object with this key.
+    pub(super) fn withdraw(self: &mut Rc<Self>, key: &Key) {
+        if self.get(key).is_some() {
+            Rc::make_mut(self).available.remove(&*key.name);
+        }
     }
 
     /// Returns whether an object is a class that has appeared by itself, and that the reader's
@@ -151,11 +158,9 @@ pub(super) fn sync_classes(cluster: &mut Cluster) {
     }
 }
 
-/// Adds a class and says so, if a platform has one of this name and the cluster does not.
+/// Adds a class and says so, if a platform has one of this name and the cluster has never had it.
 fn offer_class(cluster: &mut Cluster, kind: Kind, name: &str) {
-    if let Some(&class) = cluster.platform_classes.available.get(name)
-        && class.kind() == kind
-        && cluster.store.get(&kind.key("", name)).is_none()
+    if let Some(class) = cluster.platform_classes.get(&kind.key("", name))
         && cluster.store.list(kind).count() < limits::OBJECTS
     {
         let uid = add_class(cluster, name, class).uid().into();
@@ -198,7 +203,6 @@ pub(super) fn prepare_class(cluster: &mut Cluster, object: &Object) -> Command {
     drivers::install(cluster, class.driver.as_str());
     // The model has another driver for regional disks.
     label_nodes(cluster, object.provisioner());
-    cluster.platform_classes.withdraw(&object.key.name);
     Command::CreateStorageClass(class)
 }
 
@@ -211,7 +215,7 @@ pub(super) fn has_volume_of(store: &Store, class: &str) -> bool {
 fn add_class(cluster: &mut Cluster, name: &str, class: &PlatformClass) -> Object {
     let key = class.kind().key("", name);
     let object = cluster.store.create(&key, class.manifest.clone());
-    cluster.platform_classes.withdraw(name);
+    cluster.platform_classes.withdraw(&key);
     if key.kind == Kind::CLASS {
         let command = prepare_class(cluster, &object);
         cluster.model.notify(&command);

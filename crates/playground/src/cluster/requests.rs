@@ -43,6 +43,7 @@ impl Cluster {
         }
 
         let object = self.add(key, with_addresses(&self.store, &object)?);
+        self.platform_classes.withdraw(key);
         assumptions::note(self, &object, None);
         forward::changes(self);
         check_replicas(&self.store)?;

@@ -1,18 +1,19 @@
 //! Explains with a note the stops at which a real cluster would stop too, but that look like a fault
 //! of the playground.
 
-use super::{Cluster, convert, platforms};
+use super::{Cluster, platforms};
 use crate::json::JsonExt;
-use crate::objects::selector::selects;
-use crate::objects::{ClaimExt, ClassExt, ResourceExt, StorageExt, VolumeExt, WorkloadExt, meta};
+use crate::objects::{ClaimExt, ClassExt, ResourceExt, StorageExt, meta};
 use crate::store::{Kind, Object, Store};
 use tsunagu_i18n::{Text, localized};
+use tsunagu_model::cluster::{ClaimId, ClaimMatcher, ClaimSpec, Volume};
+use tsunagu_model::names::Name;
 
 /// Names the PVs that the default class keeps from new PVCs. This runs after a whole command, whose
 /// file may have the PV after the PVC, but before they are bound to others.
 pub(super) fn explain_default_class(cluster: &mut Cluster) {
-    let store = &cluster.store;
-    for note in pending_claims(store).filter_map(|claim| passed_over(store, claim)) {
+    let claims = pending_claims(&cluster.store);
+    for note in Vec::from_iter(claims.filter_map(|claim| passed_over(cluster, claim))) {
         cluster.runtime.notes.say(note);
     }
 }
@@ -63,9 +64,11 @@ fn missing_class(store: &Store, claim: &Object) -> Option<Text> {
     ))
 }
 
-/// Names a PV that a PVC would have got, if it had not been given the default class.
-fn passed_over(store: &Store, claim: &Object) -> Option<Text> {
-    let class = store
+/// Names a PV that a PVC would get, if it did not have the default class. A manifest that asks for
+/// that class needs no note, but only `apply` keeps one.
+fn passed_over(cluster: &Cluster, claim: &Object) -> Option<Text> {
+    let class = cluster
+        .store
         .class_of(claim)
         .filter(|class| class.is_default_class())?;
     let is_chosen = claim
@@ -74,34 +77,42 @@ fn passed_over(store: &Store, claim: &Object) -> Option<Text> {
     if is_chosen || !claim.data_source().is_null() {
         return None;
     }
-    let mut fitting = store
-        .list(Kind::VOLUME)
-        .filter(|volume| volume.claim_ref().is_null() && fits(volume, claim));
+    let id = cluster.model.claim_id(claim)?;
+    let wanted = &cluster.model.claim(id)?.spec;
+    let volumes = cluster.model.volumes().map(|(_, volume)| volume);
+    let fitting = Vec::from_iter(volumes.filter(|volume| fits(volume, id, wanted)));
     if fitting
-        .clone()
-        .any(|volume| volume.class_name() == claim.class_name())
+        .iter()
+        .any(|volume| volume.spec.class == wanted.class)
     {
         return None;
     }
 
-    let volume = fitting.next()?;
-    let own_class = volume.class_name().unwrap_or_default();
-    let (class, claim, volume) = (&class.key.name, &claim.key.name, &volume.key.name);
+    // A PV without a class is the most likely to be meant.
+    let volume = &fitting
+        .iter()
+        .min_by_key(|volume| volume.spec.class.is_some())?
+        .spec;
+    let own_class = volume.class.as_ref().map_or("", Name::as_str);
+    let (class, claim, volume) = (&class.key.name, &claim.key.name, &volume.name);
     Some(localized!(
-        "PVC {claim} にはデフォルトの StorageClass {class} が付いたため、PV {volume} にはバインドされない。その PV を使うには、storageClassName: \"{own_class}\" を指定して PVC を作り直す。",
-        "The PVC {claim} got the default StorageClass {class}, so it does not bind to the PV {volume}. To use that, create the PVC again with storageClassName: \"{own_class}\"."
+        "PVC {claim} の StorageClass はデフォルトの {class} なので、PV {volume} にはバインドされない。その PV を使うには、storageClassName: \"{own_class}\" を指定して PVC を作り直す。",
+        "The PVC {claim} has the default StorageClass {class}, so it does not bind to the PV {volume}. To use that, create the PVC again with storageClassName: \"{own_class}\"."
     ))
 }
 
-/// Returns whether a PV has all that a PVC asks for apart from its class.
-fn fits(volume: &Object, claim: &Object) -> bool {
-    let (offered, wanted) = (convert::volume(volume), convert::claim(claim));
-    wanted.volume_name.is_none_or(|name| name == offered.name)
-        && offered.size >= wanted.size
-        && offered.block == wanted.block
-        && wanted
-            .access_modes
-            .iter()
-            .all(|mode| offered.access_modes.contains(mode))
-        && selects(claim.selector(), volume)
+/// Returns whether a PVC could bind to a PV, if it had the class of that.
+fn fits(volume: &Volume, id: ClaimId, claim: &ClaimSpec) -> bool {
+    if !volume.exists() || !volume.is_unclaimed() {
+        return false;
+    }
+    let spec = &ClaimSpec {
+        class: volume.spec.class.clone(),
+        ..claim.clone()
+    };
+    let matcher = ClaimMatcher { id, spec };
+    match &claim.volume_name {
+        Some(name) => *name == volume.spec.name && matcher.check_prebound(volume).is_ok(),
+        None => matcher.check_match(volume, None).is_ok(),
+    }
 }

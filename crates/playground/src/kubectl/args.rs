@@ -9,6 +9,9 @@ use tsunagu_manifests::parse_age;
 use tsunagu_manifests::selector::LabelSelector;
 use tsunagu_model::time::Millis;
 
+/// The flags of [`Targets`] that a verb lacks if it takes only names and files.
+const SELECTORS: &str = "all all-namespaces field-selector ignore-not-found selector";
+
 /// Read and change the simulated cluster
 #[derive(Parser)]
 #[command(name = "kubectl", args_override_self = true)]
@@ -71,14 +74,14 @@ pub(crate) enum KubectlCommand {
     /// Create a pod
     Run(Run),
     /// Create a Service for a pod or a workload
-    #[command(mut_args = without("all all-namespaces field-selector ignore-not-found selector"))]
+    #[command(mut_args = without(SELECTORS))]
     #[command(mut_args = without("filename kustomize recursive"))]
     Expose(Expose),
     /// Change objects in the editor, or with $KUBE_EDITOR
-    #[command(mut_args = without("all all-namespaces field-selector ignore-not-found selector"))]
+    #[command(mut_args = without(SELECTORS))]
     Edit(Targets),
     /// Change fields of an object
-    #[command(mut_args = without("all all-namespaces field-selector ignore-not-found selector"))]
+    #[command(mut_args = without(SELECTORS))]
     Patch(Patch),
     /// Set KEY=VALUE or remove KEY- in the labels
     #[command(mut_args = without("ignore-not-found"))]
@@ -250,7 +253,7 @@ pub(crate) struct Manifests {
     #[arg(long, global = true)]
     pub(crate) save_config: bool,
     /// What an unknown field does
-    #[arg(long, require_equals = true, num_args = 0..=1)]
+    #[arg(long, global = true, require_equals = true, num_args = 0..=1)]
     #[arg(default_value = "strict", default_missing_value = "strict")]
     pub(crate) validate: FieldValidation,
     #[command(flatten)]

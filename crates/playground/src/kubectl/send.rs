@@ -77,20 +77,20 @@ impl Kubectl<'_, '_> {
     }
 
     /// Decodes a manifest as the API server does unless it is strict: without its unknown fields.
-    /// Returns whether there were any, and fails at a value of a wrong type.
+    /// Fails at a value of a wrong type.
     pub(super) fn decode(
         &mut self,
         key: &Key,
         manifest: &mut Value,
         validation: FieldValidation,
-    ) -> Result<bool> {
+    ) -> Result {
         let unknown = remove_unknown_fields(key, manifest)?;
         if validation == FieldValidation::Warn {
             for field in &unknown {
                 self.warn(format!("Warning: unknown field \"{field}\""));
             }
         }
-        Ok(!unknown.is_empty())
+        Ok(())
     }
 
     /// Prints an object in the format of `-o`, or else its name and what has happened to it.

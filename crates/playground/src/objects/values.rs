@@ -32,6 +32,12 @@ pub(crate) fn milli_value(value: &Value) -> Option<u64> {
     Some(quantity(value)?.milli_value())
 }
 
+/// Converts thousandths to the units of the `divisor` of a `resourceFieldRef`, and rounds up.
+pub(crate) fn in_units_of(divisor: &Value, amount: u64) -> u64 {
+    let divisor = milli_value(divisor).filter(|divisor| *divisor > 0);
+    amount.div_ceil(divisor.unwrap_or(1000))
+}
+
 /// Returns a size in bytes, which saturates.
 pub(crate) fn bytes(size: &Quantity) -> u64 {
     size.value()

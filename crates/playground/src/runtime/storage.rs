@@ -276,7 +276,8 @@ impl Runtime {
     }
 }
 
-/// NFS servers. One that has the volumes of a CSI driver exports those, and any other every path.
+/// NFS servers. One that has the volumes of a CSI driver exports those, a node its directories,
+/// and any other every path.
 impl Runtime {
     /// Returns whether a server is a node, or a PV or a pod has named it.
     pub(super) fn has_server(&self, world: &World, server: &str) -> bool {
@@ -305,22 +306,33 @@ impl Runtime {
             return self.export_share(server, path);
         }
 
-        let name = server_disk(world, server);
-        let is_node = serving_node(world, server).is_some();
-        let empty = Inode::directory(0o777, to_unix(world.now()));
-        if !is_node {
-            let disk = self.disks.entry(name.clone());
-            disk.or_insert_with(|| Disk::new(server, NFS, EXPORT_BYTES, empty.clone()));
+        if let Some(node) = serving_node(world, server) {
+            return self.export_directory(node_disk(world, node), server, path);
         }
-        // A node loses its disk with its zone.
-        let disk = self.disks.get_mut(&name).ok_or("Connection timed out")?;
+
+        let empty = Inode::directory(0o777, to_unix(world.now()));
+        let disk = self.disks.entry(server.into());
+        let disk = disk.or_insert_with(|| Disk::new(server, NFS, EXPORT_BYTES, empty.clone()));
         if disk.get(path).is_none() {
             disk.install(path, empty)
                 .map_err(|errno| errno.to_string())?;
         }
         Ok(Mount {
             source: path.into(),
-            server: is_node.then(|| server.into()),
+            ..Mount::root(server.into())
+        })
+    }
+
+    /// Mounts a directory that exists on the disk of a node.
+    fn export_directory(&self, name: Rc<str>, server: &str, path: &str) -> Result<Mount, String> {
+        // A node loses its disk with its zone.
+        let disk = self.disks.get(&name).ok_or("Connection timed out")?;
+        if disk.get(path).is_none() {
+            return Err(no_such_export(server, path));
+        }
+        Ok(Mount {
+            source: path.into(),
+            server: Some(server.into()),
             ..Mount::root(name)
         })
     }
@@ -337,10 +349,7 @@ impl Runtime {
                 });
             }
         }
-        let reason = Errno::NotFound;
-        Err(format!(
-            "mounting {address} failed, reason given by server: {reason}"
-        ))
+        Err(no_such_export(server, path))
     }
 
     /// Returns the disks of the PVs that a CSI driver keeps on a server, with their names.
@@ -350,6 +359,11 @@ impl Runtime {
             .filter_map(|source| self.disks.get_key_value(source.disk()?))
             .filter(move |(_, disk)| disk.device.starts_with(server))
     }
+}
+
+fn no_such_export(server: &str, path: &str) -> String {
+    let reason = Errno::NotFound;
+    format!("mounting {server}{path} failed, reason given by server: {reason}")
 }
 
 /// Returns the node whose name or address an NFS server such as `node-a:` has.

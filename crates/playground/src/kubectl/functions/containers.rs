@@ -4,7 +4,7 @@
 
 use crate::json::JsonExt;
 use crate::objects::PodExt;
-use crate::objects::values::milli_value;
+use crate::objects::values::{in_units_of, milli_value};
 use crate::runtime::pod_field;
 use serde_json::{Value, json};
 
@@ -32,12 +32,8 @@ pub(super) fn metadata_field(metadata: &Value, reference: &Value) -> String {
 pub(super) fn resource_field(container: &Value, reference: &Value) -> String {
     let resource = reference.text("/resource");
     let pointer = format!("/resources/{}", resource.replace('.', "/"));
-    let divisor = milli_value(&reference["divisor"]).filter(|divisor| *divisor > 0);
     match milli_value(container.at(&pointer)) {
         None if matches!(resource, "limits.cpu" | "limits.memory") => "node allocatable".into(),
-        amount => amount
-            .unwrap_or(0)
-            .div_ceil(divisor.unwrap_or(1000))
-            .to_string(),
+        amount => in_units_of(&reference["divisor"], amount.unwrap_or(0)).to_string(),
     }
 }

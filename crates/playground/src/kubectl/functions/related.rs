@@ -38,7 +38,7 @@ pub(super) fn replica_sets(store: &Store, deployment: &Value) -> Value {
     let mut sets: Vec<&Value> = controlled_by(store, Kind::REPLICA_SET, deployment)
         .map(|set| &**set)
         .collect();
-    sets.sort_by_key(|set| set.created_at());
+    sets.sort_by_key(|set| (set.created_at(), set.revision()));
     let (new, old): (Vec<_>, Vec<_>) = sets
         .into_iter()
         .partition(|set| set.template_without_hash() == template);

@@ -11,9 +11,9 @@ use crate::kubectl::args::{DryRun, FieldValidation, Manifests, Sending};
 use crate::kubectl::send::{UpdateWords, deletion};
 use crate::objects::{ResourceExt, meta};
 use crate::store::validate::{FileObject, Validation};
-use crate::store::{DeleteOptions, Key, Object, patch};
+use crate::store::{DeleteOptions, Key, Kind, Object, patch};
 use serde_json::{Value, json};
-use tsunagu_i18n::{Text, localized};
+use tsunagu_i18n::localized;
 
 /// A verb that sends the manifests in files.
 #[derive(Clone, Copy, PartialEq, strum::Display)]
@@ -73,7 +73,22 @@ impl Kubectl<'_, '_> {
         if objects.is_empty() && verb != FileVerb::Replace {
             return Err(Error::client(format!("no objects passed to {verb}")));
         }
+        // Its copy would often look healthier than the original.
+        if is_dump(&objects) && !self.has_all(&objects) {
+            return Err(Error::NotSimulated(localized!(
+                "クラスターのダンプの適用 (このサイトの「診断」に貼り付ける)",
+                "applying a dump of a cluster (paste it into Diagnose, on this site)"
+            )));
+        }
         self.send_each(objects, verb, args)
+    }
+
+    /// Returns whether the objects were read from this cluster, and still exist.
+    fn has_all(&self, objects: &[Result<FileObject>]) -> bool {
+        objects.iter().flatten().all(|object| {
+            let live = self.cluster.store.get(&object.key);
+            live.is_some_and(|live| live.uid() == object.manifest.uid())
+        })
     }
 
     /// Sends each object. A failure is reported, and the others still get their turn.
@@ -83,12 +98,9 @@ impl Kubectl<'_, '_> {
         verb: FileVerb,
         args: &Manifests,
     ) -> Result {
-        let is_dump = is_dump(&objects);
         for object in objects {
-            match object.and_then(|object| self.send_one(object, verb, args)) {
-                Err(Error::NotSimulated(subject)) if is_dump => return Err(refuse_dump(&subject)),
-                result => self.tolerate(result)?,
-            };
+            let result = object.and_then(|object| self.send_one(object, verb, args));
+            self.tolerate(result)?;
         }
         Ok(())
     }
@@ -131,18 +143,16 @@ impl Kubectl<'_, '_> {
         }
     }
 
-    /// Decoding fills in the nulls in maps, by which `apply` removes entries. This therefore leaves
-    /// a manifest as it is, unless it has unknown fields.
+    /// Decodes a manifest, but keeps the nulls by which `apply` removes the entries of maps.
     pub(super) fn decode_for_apply(
         &mut self,
         key: &Key,
         manifest: &mut Value,
         validation: FieldValidation,
     ) -> Result {
-        let mut decoded = manifest.clone();
-        if self.decode(key, &mut decoded, validation)? {
-            *manifest = decoded;
-        }
+        let original = manifest.clone();
+        self.decode(key, manifest, validation)?;
+        restore_nulls(manifest, &original);
         Ok(())
     }
 
@@ -192,22 +202,34 @@ impl Kubectl<'_, '_> {
     }
 }
 
-/// Returns whether several objects were read from a cluster, as their UIDs show.
-fn is_dump(objects: &[Result<FileObject>]) -> bool {
-    let readable = objects.iter().flatten();
-    readable
-        .filter(|object| !object.manifest.uid().is_empty())
-        .count()
-        > 1
+/// Makes each value in `decoded` null again that is null in the `original`.
+fn restore_nulls(decoded: &mut Value, original: &Value) {
+    match decoded {
+        _ if original.is_null() => *decoded = Value::Null,
+        Value::Object(fields) => {
+            for (name, field) in fields {
+                restore_nulls(field, &original[name]);
+            }
+        }
+        Value::Array(items) => {
+            for (index, item) in items.iter_mut().enumerate() {
+                restore_nulls(item, &original[index]);
+            }
+        }
+        _ => {}
+    }
 }
 
-/// A copy of a cluster would often look healthier than the original, so a dump is for the diagnosis.
-fn refuse_dump(subject: &Text) -> Error {
-    let Text { ja, en } = subject;
-    Error::NotSimulated(localized!(
-        "{ja} (クラスターのダンプは、このサイトの「診断」に貼り付ける)",
-        "{en} (paste a dump of a cluster into Diagnose, on this site)"
-    ))
+/// Returns whether the objects were read from a cluster, and include what that creates by itself.
+/// Exported PVs, PVCs and workloads are a backup instead.
+fn is_dump(objects: &[Result<FileObject>]) -> bool {
+    let is_generated = |object: &FileObject| {
+        matches!(object.key.kind, Kind::ATTACHMENT | Kind::EVENT | Kind::NODE)
+            || (object.key.kind == Kind::POD && object.manifest.controller().is_some())
+    };
+    let mut readable = objects.iter().flatten();
+    objects.len() > 1
+        && readable.any(|object| !object.manifest.uid().is_empty() && is_generated(object))
 }
 
 /// Adds the annotation from which the next `kubectl apply` learns what was removed.

@@ -46,6 +46,15 @@ impl Kubectl<'_, '_> {
         for change in &changes {
             variables.push(parse_change(change)?);
         }
+        let is_removed = |name| variables.contains(&(name, None));
+        if variables
+            .iter()
+            .any(|(name, value)| value.is_some() && is_removed(name))
+        {
+            return Err(Error::client(
+                "can not both modify and remove the same environment variable in the same command",
+            ));
+        }
         if changes.iter().any(|change| change == "-") {
             return Err(Error::not_simulated("kubectl set env -"));
         }

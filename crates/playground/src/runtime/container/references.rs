@@ -4,7 +4,7 @@
 //! Source: Kubernetes v1.34 `pkg/fieldpath` and `pkg/api/v1/resource`.
 
 use crate::json::{JsonExt, plain};
-use crate::objects::values::milli_value;
+use crate::objects::values::{in_units_of, milli_value};
 use crate::objects::{PodSpecExt, ResourceExt};
 use crate::runtime::NODE_RESOURCES;
 use crate::store::{Kind, Object, Store};
@@ -104,6 +104,5 @@ pub(in crate::runtime) fn container_resource(
         .or(milli_value(&resources["limits"][resource]))
         .or(allocatable)
         .unwrap_or(0);
-    let divisor = milli_value(&reference["divisor"]).filter(|divisor| *divisor > 0);
-    amount.div_ceil(divisor.unwrap_or(1000)).to_string()
+    in_units_of(&reference["divisor"], amount).to_string()
 }

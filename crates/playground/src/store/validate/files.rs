@@ -11,7 +11,7 @@ use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::objects::{ResourceExt, meta};
 use crate::store::{Key, Kind};
-use serde_json::Value;
+use serde_json::{Value, json};
 use tsunagu_manifests::FieldPath;
 use tsunagu_manifests::json::{Document, parse_like_kubectl};
 
@@ -44,6 +44,8 @@ pub(crate) fn read_objects(
             "" => kind.key(namespace, manifest.name()),
             own => kind.key(own, manifest.name()),
         };
+        // kubectl itself needs only the metadata.
+        decode(&key, &mut json!({"metadata": manifest["metadata"]}), locate)?;
         Ok(FileObject {
             decoding: decode_strictly(&key, manifest, locate),
             manifest: manifest.clone(),
