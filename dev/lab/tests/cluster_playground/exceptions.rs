@@ -6,14 +6,16 @@ use regex_lite::Regex;
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeSet;
+use std::ptr;
 
 /// `exceptions.yaml`, which documents the fields.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub(crate) struct Exceptions {
     generated: Vec<(Pattern, String)>,
-    not_comparable: Vec<Rule>,
     left_out: Vec<Rule>,
+    not_comparable: Vec<Rule>,
+    races: Vec<Rule>,
 }
 
 /// Some lines in the answers to some commands.
@@ -22,13 +24,17 @@ pub(crate) struct Exceptions {
 struct Rule {
     /// Matches a part of the command line.
     of: Pattern,
-    /// Each matches from the start of a line. The rest of its last line goes with it.
-    lines: Vec<String>,
+    lines: Vec<LinePattern>,
 }
 
 #[derive(Deserialize)]
 #[serde(try_from = "String")]
 struct Pattern(Regex);
+
+/// Matches from the start of a line. The rest of its last line goes with it.
+#[derive(Deserialize)]
+#[serde(try_from = "String")]
+struct LinePattern(Regex);
 
 impl TryFrom<String> for Pattern {
     type Error = regex_lite::Error;
@@ -38,39 +44,64 @@ impl TryFrom<String> for Pattern {
     }
 }
 
+impl TryFrom<String> for LinePattern {
+    type Error = regex_lite::Error;
+
+    fn try_from(text: String) -> Result<LinePattern, Self::Error> {
+        Regex::new(&format!("(?m)^(?:{text}).*\n")).map(LinePattern)
+    }
+}
+
 impl Exceptions {
     pub(crate) fn read() -> Result<Exceptions> {
         super::parse_yaml(include_str!("exceptions.yaml"))
     }
 
-    /// Returns what can be compared of an answer of the playground.
-    pub(crate) fn normalize(&self, answer: &Answer) -> String {
-        remove(&self.not_comparable, &answer.command, self.mask(answer))
+    /// Returns the real and the simulated answer to a command as texts that should be equal.
+    pub(crate) fn comparable(&self, real: &Answer, simulated: &Answer) -> [String; 2] {
+        self.comparable_without(None, real, simulated)
     }
 
-    /// Returns what that should be, given the real answer.
-    pub(crate) fn expected_from(&self, real: &Answer) -> String {
-        remove(&self.left_out, &real.command, self.normalize(real))
-    }
-
-    /// Returns the patterns of the lines that none of the answers has.
-    pub(crate) fn unused<'a>(&self, answers: impl Iterator<Item = &'a Answer>) -> Vec<&str> {
-        let masked: Vec<_> = answers
-            .map(|answer| (&answer.command, self.mask(answer)))
-            .collect();
-        let mut unused = Vec::new();
-        for rule in self.not_comparable.iter().chain(&self.left_out) {
+    /// Returns the patterns without which all answers would still be equal.
+    pub(crate) fn unneeded(&self, real: &[Answer], simulated: &[Answer]) -> Vec<&str> {
+        let mut unneeded = Vec::new();
+        for rule in self.left_out.iter().chain(&self.not_comparable) {
             for pattern in &rule.lines {
-                let lines = whole_lines(pattern);
-                let mut covered = masked
-                    .iter()
-                    .filter(|(command, _)| rule.of.0.is_match(command));
-                if !covered.any(|(_, text)| lines.is_match(text)) {
-                    unused.push(pattern.as_str());
+                let differ = |(real, simulated): (&Answer, &Answer)| {
+                    let [expected, actual] =
+                        self.comparable_without(Some(pattern), real, simulated);
+                    expected != actual
+                };
+                let pairs = real.iter().zip(simulated);
+                let mut covered = pairs.filter(|(real, _)| rule.of.0.is_match(&real.command));
+                if !covered.any(differ) {
+                    unneeded.push(pattern.0.as_str());
                 }
             }
         }
-        unused
+        unneeded
+    }
+
+    fn comparable_without(
+        &self,
+        skipped: Option<&LinePattern>,
+        real: &Answer,
+        simulated: &Answer,
+    ) -> [String; 2] {
+        let remove = |answer: &Answer, lists: &[&Vec<Rule>]| {
+            let rules = lists.iter().copied().flatten();
+            rules
+                .filter(|rule| rule.of.0.is_match(&answer.command))
+                .flat_map(|rule| &rule.lines)
+                .filter(|pattern| skipped.is_none_or(|skipped| !ptr::eq(skipped, *pattern)))
+                .fold(self.mask(answer), |text, pattern| {
+                    pattern.0.replace_all(&text, "").into()
+                })
+        };
+        [
+            remove(real, &[&self.races, &self.not_comparable, &self.left_out]),
+            remove(simulated, &[&self.races, &self.not_comparable]),
+        ]
     }
 
     /// Returns the lines of an answer without their alignment and their generated parts. An object
@@ -92,20 +123,6 @@ impl Exceptions {
             None => text,
         }
     }
-}
-
-/// Removes the lines that the rules for a command cover.
-fn remove(rules: &[Rule], command: &str, mut text: String) -> String {
-    for rule in rules.iter().filter(|rule| rule.of.0.is_match(command)) {
-        for pattern in &rule.lines {
-            text = whole_lines(pattern).replace_all(&text, "").into();
-        }
-    }
-    text
-}
-
-fn whole_lines(pattern: &str) -> Regex {
-    Regex::new(&format!("(?m)^(?:{pattern}).*\n")).expect("the pattern is valid")
 }
 
 /// Returns a line such as `.spec.ports[].name: "http"` for each scalar and each empty collection.

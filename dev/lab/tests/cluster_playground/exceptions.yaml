@@ -1,4 +1,4 @@
-# What the answers of the playground and of a real cluster may differ in. Each entry must be needed.
+# What the answers of the playground and of a real cluster may differ in.
 #
 # A rule removes lines from the answers to the commands that match `of`. Each of its `lines` is a
 # regular expression for the start of one or more lines, after the replacements of `generated`. An
@@ -31,7 +31,6 @@ leftOut:
   # What controllers note for themselves.
   - of: ' (pod|node|daemonset|controllerrevision|endpoints|endpointslice) '
     lines:
-      - '.*pod-template-generation'
       - '.*controller.kubernetes.io/hash'
       - '.*\$patch'
       - '.*kubernetes.io/managed-by'
@@ -76,17 +75,21 @@ notComparable:
     lines:
       - '((few|ebs|pd|cinder)\.csi|disk\.csi\.azure).*\nNode ID.*(\nTopology Keys)?'
       - '.*"((few|ebs|pd|cinder)\.csi|disk\.csi\.azure).*\n.*nodeID.*(\n.*topologyKeys)?'
-  # Whether these happen, or what they say, depends on which controller is faster.
-  - of: describe (pod everything|pvc|replicaset|node|pdb)
-    lines: ['Warning FailedScheduling', 'Normal (WaitForFirstConsumer|RegisteredNode|NoPods)', '.*combined from similar events']
-  - of: get pod everything
-    lines: ['.*nodes are available']
   # The playground creates a ReplicaSet empty and then scales it.
   - of: get replicaset
     lines: ['\.(metadata\.generation|status\.observedGeneration)']
   # Each of these occurs twice, and the playground leaves out one.
   - of: describe event|get deployment
     lines: ['Resource Version:', '.*lastUpdateTime']
+
+# Likewise, but whether these events happen depends on which controller is faster. Unlike the rules
+# above, the recording does not have to need them.
+races:
+  - of: describe (pod everything|pvc (site|data-db-0|everything-raw)|replicaset|node|pdb)
+    lines:
+      - 'Warning FailedScheduling .*waiting for ephemeral volume'
+      - 'Normal (WaitForFirstConsumer|RegisteredNode|NoPods)'
+      - '.*combined from similar events'
 
 # Regular expressions for what differs in each run, and their replacements, in order.
 generated:
@@ -104,4 +107,8 @@ generated:
   - ['_csi-controller-0_lab', '']
   - ['\b(csi|vol)-(\w{8,}|PV-node-\w)', '$1-ID']
   - ['\b([bcdfghj-np-tv-xz24-9]{5}([bcdfghj-np-tv-xz24-9]{3,5})?|[0-9a-f]{16})\b', HASH]
-  - ['\b(10|192)(\.\d+){3}', IP]
+  - ['192\.0\.2\.\d+', NODE-IP]
+  - ['10\.244\.\d+\.\d+', POD-IP]
+  - ['10\.96\.\d+\.\d+', SERVICE-IP]
+  # The scheduler says this about dynamic resource allocation, which the playground lacks.
+  - ['no new claims to deallocate, ', '']

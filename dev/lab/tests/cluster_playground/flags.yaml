@@ -165,6 +165,16 @@ verbs:
 
 # The flags that are accepted, but change nothing.
 idle:
+  # As in kubectl, a manifest that is made from flags has no unknown field.
+  - create configmap --validate
+  - create cronjob --validate
+  - create deployment --validate
+  - create job --validate
+  - create namespace --validate
+  - create poddisruptionbudget --validate
+  - create quota --validate
+  - create secret generic --validate
+  - create serviceaccount --validate
   # Its help says so. Here a pod stops within seconds anyway.
   - drain --grace-period
   # It hides hints that the playground never prints.

@@ -30,7 +30,7 @@ fn playground_answers_as_recorded() -> Result<()> {
     let (real, simulated) = (recorded()?, run_in_playground(&Session::read()?)?);
     let exceptions = Exceptions::read()?;
     assert_same(&real, &simulated, &exceptions);
-    let unused = exceptions.unused(real.iter().chain(&simulated));
+    let unused = exceptions.unneeded(&real, &simulated);
     assert!(unused.is_empty(), "these are not needed: {unused:#?}");
     Ok(())
 }
@@ -54,7 +54,7 @@ fn slow_playground_answers_as_a_real_cluster() -> Result<()> {
 fn every_kind_is_compared() -> Result<()> {
     let kinds = Terminal::new(Lang::En).run("kubectl api-resources").text;
     let rows = kinds.lines().skip(1);
-    let mut uncompared: BTreeSet<&str> = rows.filter_map(|row| row.split(' ').last()).collect();
+    let mut uncompared: BTreeSet<&str> = rows.filter_map(|row| row.rsplit(' ').next()).collect();
     for object in recorded()?.iter().filter_map(Answer::object) {
         uncompared.remove(object["kind"].as_str().unwrap_or_default());
     }
@@ -71,8 +71,7 @@ fn assert_same(real: &[Answer], simulated: &[Answer], exceptions: &Exceptions) {
             real.command, simulated.command,
             "the recording is out of date"
         );
-        let expected = exceptions.expected_from(real);
-        let actual = exceptions.normalize(simulated);
+        let [expected, actual] = exceptions.comparable(real, simulated);
         if expected != actual {
             let diff = TextDiff::from_lines(&expected, &actual);
             let hunks = diff.unified_diff().context_radius(1).to_string();

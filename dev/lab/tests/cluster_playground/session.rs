@@ -38,6 +38,10 @@ impl Session {
             ["first", "second", "third"].map(|name| DEPLOYMENT.replace("NAME", name));
         let mut files = vec![
             ("objects.yaml".into(), include_str!("objects.yaml").into()),
+            (
+                "unschedulable.yaml".into(),
+                include_str!("unschedulable.yaml").into(),
+            ),
             ("good.yaml".into(), format!("{first}{third}")),
         ];
         for (index, (old, new)) in self.faults.iter().enumerate() {
@@ -65,7 +69,10 @@ impl Session {
             }
         }
         for verb in &self.verbs {
-            for file in (0..self.faults.len()).map(faulty_file) {
+            for file in (0..self.faults.len())
+                .map(faulty_file)
+                .chain(["good.yaml".into()])
+            {
                 let command = format!("kubectl {verb} -n default -f {file}");
                 let output = shell(&with_fresh_deployments(&command))?;
                 answers.push(Answer { command, output });

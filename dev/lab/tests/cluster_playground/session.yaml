@@ -17,6 +17,8 @@ setup:
   - kubectl delete pvc data-db-0 --wait=false
   - kubectl taint node node-c tape=slow:NoSchedule
   - kubectl cordon node-c
+  - sleep 5
+  - kubectl apply -f unschedulable.yaml
   - sleep 40
 
 # Each selects one object, for `describe` and for `get -o json`.
@@ -95,8 +97,9 @@ faults:
   - ['kind: Deployment,', '']
   - ['name: second', 'name: second, namespace: shop']
   - ['spec: {', 'spec: [']
+  - ['name: second', 'name: second, labels: {a: 1}']
 
-# Each is run with `-f` and that file, while its first and its third Deployment exist.
+# Each is run with `-f` and each such file, and one without the second, while its first and its third Deployment exist.
 verbs:
   - annotate a=b
   - apply
@@ -116,5 +119,5 @@ verbs:
   - rollout status
   - scale --replicas=0
   - set env A=b
-  - set image main=httpd
+  - set image main=busybox
   - wait --for=jsonpath={.kind}=Deployment
