@@ -138,23 +138,29 @@ impl Header {
         }
     }
 
-    /// Returns whether a line that is not recognized may still be a row of this table. Besides an
-    /// age, a row has a status or a count such as `1/2` after its name, unlike a prompt or a remark.
+    /// Returns whether a line that is not recognized may still be a row of this table, because it
+    /// has both an age and a state. A remark that has both is taken for one too.
     pub(crate) fn resembles_row(&self, line: &str) -> bool {
-        let cells = || line.split_ascii_whitespace().skip(1);
-        let is_count = |cell: &str| {
-            cell.split_once('/')
-                .is_some_and(|(ready, _)| ready.parse::<u32>().is_ok())
-        };
+        let words = || line.split_ascii_whitespace();
         self.has("AGE")
             && self.kind != Kind::Other
-            && cells().any(|cell| parse_age(cell).is_some())
-            && cells().any(|cell| cell.starts_with(char::is_uppercase) || is_count(cell))
+            && words().any(|word| parse_age(word).is_some())
+            && words().any(is_state)
     }
 
     fn has(&self, column: &str) -> bool {
         self.columns.iter().any(|(_, name)| name == column)
     }
+}
+
+/// Returns whether a word is the status of a PVC, a PV or a node, or a READY cell such as `1/2`.
+fn is_state(word: &str) -> bool {
+    let ready = word.split_once('/').map(|(ready, _)| ready);
+    ready.is_some_and(|count| count.parse::<u32>().is_ok())
+        || word.starts_with("Ready")
+        || word.starts_with("NotReady")
+        || !matches!(word.into(), ClaimStatus::Other(_))
+        || !matches!(word.into(), VolumeStatus::Other(_))
 }
 
 /// Rejoins the words of the [`TWO_WORD_COLUMNS`] in a collapsed header.

@@ -259,7 +259,7 @@ fn a_table_row_is_either_read_or_keeps_the_answer_from_being_healthy() {
         "",
         "~/infra on main took 2s",
         "+ sleep 5s",
-        "I restarted it 10m ago",
+        "These PVCs have been fine for 5d",
     ] {
         let paste = format!("{}\n{remark}", healthy.trim_end());
         assert_eq!(diagnose(&paste).resolution, Resolution::Healthy, "{remark}");
