@@ -11,6 +11,7 @@ pub use checks::{Check, Trap};
 pub use prose::Prose;
 pub use script::{ControlKey, ScriptStep};
 
+use crate::notes::Notes;
 use crate::placement::Placement;
 use crate::scenario::Scenario;
 use crate::terminal::Terminal;
@@ -267,6 +268,8 @@ impl Challenge {
             // The setup would give the answer away.
             terminal.run("history -c");
         }
+        // The reader has not seen this note, which is also about the images that they add.
+        terminal.cluster.runtime.notes.forget(Notes::IMAGES);
         Ok(())
     }
 }

@@ -14,10 +14,18 @@ pub(crate) struct Notes {
 }
 
 impl Notes {
+    /// The subject of the one note that covers all images.
+    pub(crate) const IMAGES: &str = "images";
+
     /// Records the mention of a subject, and returns whether it is the first.
     pub(crate) fn is_news(&mut self, subject: &str) -> bool {
         // Looking first avoids a copy of the set, which earlier states share.
         !self.said.contains(subject) && Rc::make_mut(&mut self.said).insert(subject.into())
+    }
+
+    /// Lets a subject be mentioned again.
+    pub(crate) fn forget(&mut self, subject: &str) {
+        Rc::make_mut(&mut self.said).remove(subject);
     }
 
     /// Adds a note to the output of the current input.

@@ -17,7 +17,7 @@ const PROGRAM_DIRECTORIES: [&str; 6] = ["/", "/bin", "/lib", "/usr", "/usr/bin",
 /// Adds the notes on an object that do not also apply to its `old` version, if it had one.
 pub(super) fn note(cluster: &mut Cluster, object: &Object, old: Option<&Object>) {
     note_ignored_fields(&mut cluster.runtime.notes, object, old);
-    note_images(&mut cluster.runtime.notes, object);
+    note_images(&mut cluster.runtime.notes, object, old);
     let known = old.map(|old| assumptions(cluster, old)).unwrap_or_default();
     for note in assumptions(cluster, object) {
         if !known.contains(&note) {
@@ -54,17 +54,29 @@ fn assumptions(cluster: &Cluster, object: &Object) -> Vec<Text> {
     notes
 }
 
-/// Says once for all images that they are not pulled, at the first that may not exist.
-fn note_images(notes: &mut Notes, object: &Object) {
-    let mut images = object.pod_spec().all_containers().map(ContainerExt::image);
-    if let Some(image) = images.find(|image| is_valid_image(image) && !surely_exists(image))
-        && notes.is_news("images")
+/// Says once for all images that they are not pulled, at the first new one that may not exist.
+fn note_images(notes: &mut Notes, object: &Object, old: Option<&Object>) {
+    let known = old.map(doubtful_images).unwrap_or_default();
+    if let Some(image) = doubtful_images(object)
+        .iter()
+        .find(|image| !known.contains(image))
+        && notes.is_news(Notes::IMAGES)
     {
         notes.push(localized!(
             "イメージは取得しない。{image} を含め、どのイメージも存在するものとして扱う。",
             "Nothing is pulled. Every image is assumed to exist, including {image}."
         ));
     }
+}
+
+/// Returns the images of an object that a registry may lack.
+fn doubtful_images(object: &Object) -> Vec<&str> {
+    object
+        .pod_spec()
+        .all_containers()
+        .map(ContainerExt::image)
+        .filter(|image| is_valid_image(image) && !surely_exists(image))
+        .collect()
 }
 
 fn storage_note(cluster: &Cluster, source: Source) -> Option<Text> {

@@ -157,6 +157,23 @@ fn the_history_omits_the_setup() {
 }
 
 #[test]
+fn the_note_on_images_waits_for_the_first_that_the_reader_adds() {
+    let lines = [
+        "kubectl label statefulset db tier=data",
+        "kubectl run first --image=shop:9",
+        "kubectl run second --image=shop:10",
+    ];
+    let session = play("example", &lines);
+    let has_note = session.entries().iter().map(|entry| {
+        entry
+            .output
+            .text
+            .contains("Every image is assumed to exist")
+    });
+    assert_eq!(Vec::from_iter(has_note), [false, true, false]);
+}
+
+#[test]
 fn a_bad_file_gets_its_place_and_reason() {
     for (from, to, expected) in [
         ("{name: solo}", "{name: solo", "app.yaml:38:"),
