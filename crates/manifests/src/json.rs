@@ -11,6 +11,7 @@
 use crate::FieldPath;
 use crate::tree::{Value, YamlNode};
 use crate::yaml::{Loader, SyntaxError};
+use std::fmt::{self, Display};
 
 /// A document of a YAML stream.
 pub struct Document {
@@ -24,6 +25,29 @@ impl Document {
     #[must_use]
     pub fn line_of(&self, path: &FieldPath) -> u32 {
         path.walk(&self.root).last().unwrap_or(&self.root).line
+    }
+}
+
+/// A stream with a syntax error. It is displayed as `line N: REASON`.
+pub struct Malformed {
+    /// The first error.
+    pub error: SyntaxError,
+    /// The documents before the one that has it. kubectl still uses these.
+    pub earlier: Vec<Document>,
+}
+
+impl Malformed {
+    fn new(text: &str, error: SyntaxError) -> Malformed {
+        let before = &text[..start_of_line(text, error.line)];
+        let (complete, _) = before.rsplit_once("\n---").unwrap_or_default();
+        let earlier = load(&mut Loader::verbatim(), complete).unwrap_or_default();
+        Malformed { error, earlier }
+    }
+}
+
+impl Display for Malformed {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&describe(&self.error))
     }
 }
 
@@ -43,8 +67,8 @@ pub fn parse(text: &str) -> Result<Vec<Document>, String> {
 /// Like [`parse`], but the last of duplicate keys wins, and `\'` is an escape in double quotes.
 ///
 /// # Errors
-/// Returns `line N: REASON` for a syntax error.
-pub fn parse_like_kubectl(text: &str) -> Result<Vec<Document>, String> {
+/// Returns the first syntax error, with the documents before it.
+pub fn parse_like_kubectl(text: &str) -> Result<Vec<Document>, Malformed> {
     /// The number of strings with `\'`, each of which costs one more pass.
     const MAX_REPAIRS: usize = 20;
     let (mut text, mut repairs) = (text.to_owned(), 0..MAX_REPAIRS);
@@ -56,15 +80,13 @@ pub fn parse_like_kubectl(text: &str) -> Result<Vec<Document>, String> {
         let repaired = repairs
             .next()
             .and_then(|_| unescape_apostrophes(&text, &error));
-        text = repaired.ok_or_else(|| describe(&error))?;
+        text = repaired.ok_or_else(|| Malformed::new(&text, error))?;
     }
 }
 
 /// Replaces `\'` in the double-quoted string at which an error is, if there is any.
 fn unescape_apostrophes(text: &str, error: &SyntaxError) -> Option<String> {
-    let lines = text.split_inclusive('\n').take(error.line as usize - 1);
-    let line = &text[lines.map(str::len).sum()..];
-    let mut rest = line.chars();
+    let mut rest = text[start_of_line(text, error.line)..].chars();
     rest.nth(error.column? as usize - 1)
         .filter(|it| *it == '"')?;
     let mut repaired = text[..text.len() - rest.as_str().len()].to_owned();
@@ -76,6 +98,12 @@ fn unescape_apostrophes(text: &str, error: &SyntaxError) -> Option<String> {
         }
     }
     Some(repaired + rest.as_str()).filter(|it| it != text)
+}
+
+/// Returns the offset in bytes of a 1-based line.
+fn start_of_line(text: &str, line: u32) -> usize {
+    let earlier = text.split_inclusive('\n').take(line as usize - 1);
+    earlier.map(str::len).sum()
 }
 
 fn load(loader: &mut Loader, text: &str) -> Result<Vec<Document>, SyntaxError> {
@@ -171,8 +199,17 @@ mod tests {
     #[test]
     fn kubectl_reads_duplicate_keys_and_escaped_apostrophes() {
         let yaml = concat!("a: 1\n", r#"a: [é, "\'x\' \"\\'", \', "\'"]"#);
-        let value = &super::parse_like_kubectl(yaml).expect(yaml)[0].value;
+        let value = &super::parse_like_kubectl(yaml).ok().expect(yaml)[0].value;
         assert_eq!(value.to_string(), r#"{"a":["é","'x' \"\\'","\\'","'"]}"#);
+    }
+
+    #[test]
+    fn kubectl_keeps_the_documents_before_a_malformed_one() {
+        let yaml = "a: 1\n---\nb: 2\nc: d: e\n---\nf: 3";
+        let malformed = super::parse_like_kubectl(yaml).err().expect(yaml);
+        let earlier = Vec::from_iter(malformed.earlier.iter().map(|it| it.value.to_string()));
+        assert_eq!(earlier, [r#"{"a":1}"#]);
+        assert_eq!(malformed.error.line, 4);
     }
 
     #[test]

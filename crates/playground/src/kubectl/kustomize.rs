@@ -69,7 +69,7 @@ impl Kustomization {
             ("/kind", "Kustomization"),
         ];
         let invalid = |reason: String| Error::client(format!("invalid Kustomization: {reason}"));
-        let documents = parse_like_kubectl(text).map_err(invalid)?;
+        let documents = parse_like_kubectl(text).map_err(|error| invalid(error.to_string()))?;
         let first = documents.into_iter().next();
         let mut fields = first.map(|document| document.value).unwrap_or_default();
 

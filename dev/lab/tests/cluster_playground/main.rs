@@ -110,7 +110,7 @@ fn run_in_lab(session: &Session) -> Result<Vec<Answer>> {
 }
 
 fn parse_yaml<T: DeserializeOwned>(text: &str) -> Result<T> {
-    let mut documents = parse_like_kubectl(text).map_err(anyhow::Error::msg)?;
+    let mut documents = parse_like_kubectl(text).map_err(|error| anyhow::anyhow!("{error}"))?;
     let document = documents.pop().context("the file is empty")?;
     Ok(serde_json::from_value(document.value)?)
 }

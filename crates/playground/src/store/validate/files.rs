@@ -13,14 +13,15 @@ use crate::objects::{ResourceExt, meta};
 use crate::store::{Key, Kind};
 use serde_json::{Value, json};
 use tsunagu_manifests::FieldPath;
-use tsunagu_manifests::json::{Document, parse_like_kubectl};
+use tsunagu_manifests::json::{Document, Malformed, parse_like_kubectl};
 
 /// An object in a file.
 pub(crate) struct FileObject {
     pub(crate) key: Key,
     /// As it is written.
     pub(crate) manifest: Value,
-    /// The API server's answer to a value of a wrong type or to an unknown field, if it has one.
+    /// The API server's answer to a value of a wrong type or to an unknown field. It is looked for
+    /// only with [`Validation::On`].
     pub(crate) decoding: Result,
 }
 
@@ -46,8 +47,12 @@ pub(crate) fn read_objects(
         };
         // kubectl itself needs only the metadata.
         decode(&key, &mut json!({"metadata": manifest["metadata"]}), locate)?;
+        let decoding = match validation {
+            Validation::On => decode_strictly(&key, manifest, locate),
+            Validation::Off => Ok(()),
+        };
         Ok(FileObject {
-            decoding: decode_strictly(&key, manifest, locate),
+            decoding,
             manifest: manifest.clone(),
             key,
         })
@@ -120,21 +125,13 @@ fn map_objects<T>(
 
 /// Returns the documents in a file, up to the first that is malformed, and the error in that one.
 fn parse_documents(file: &str, text: &str) -> (Vec<Document>, Option<Error>) {
-    let error = match parse_like_kubectl(text) {
-        Ok(documents) => return (documents, None),
-        Err(error) => error,
-    };
-    let place_and_reason = error.trim_start_matches("line ");
-    let line = place_and_reason.split(':').next().unwrap_or_default();
-
-    let earlier_lines = line.parse().unwrap_or(0_usize).saturating_sub(1);
-    let earlier: String = text.split_inclusive('\n').take(earlier_lines).collect();
-    let (complete, _) = earlier.rsplit_once("\n---").unwrap_or_default();
-    let error = Error::client(format!("{file}:{place_and_reason}"));
-    (
-        parse_like_kubectl(complete).unwrap_or_default(),
-        Some(error),
-    )
+    match parse_like_kubectl(text) {
+        Ok(documents) => (documents, None),
+        Err(Malformed { error, earlier }) => {
+            let message = format!("{file}:{}: {}", error.line, error.message);
+            (earlier, Some(Error::client(message)))
+        }
+    }
 }
 
 /// Fails at a value of a wrong type, or else at the first unknown field.
