@@ -9,9 +9,10 @@ use crate::simulation::Resolution;
 use crate::text::localized;
 use std::collections::BTreeSet;
 use tsunagu_catalog::Operation;
+use tsunagu_convert::ObjectRef;
 use tsunagu_convert::text::{format_english_list, format_list, format_pods};
 use tsunagu_parser::message::MessageKind;
-use tsunagu_parser::observed::{ClaimStatus, FormatObject, Kind, Observation, Volume, non_empty};
+use tsunagu_parser::observed::{ClaimStatus, FormatObject, Kind, Observation, non_empty};
 
 /// The maximum number of input messages that a merged diagnostic cites.
 const MAX_CITED_MESSAGES: usize = 5;
@@ -49,10 +50,8 @@ struct Problem<'s> {
     storage: Vec<String>,
     /// The PVs of those PVCs that the answer warns about, and that its fix does not take care of.
     at_risk: Vec<&'s str>,
-    /// The [`fix::unused_volumes`] of the diagnosed object.
-    unused: Vec<&'s Volume>,
-    /// Those of the problems that it has absorbed.
-    unused_by_members: Vec<&'s Volume>,
+    /// The diagnosed objects of the problems that it has absorbed.
+    members: Vec<ObjectRef>,
     is_pod: bool,
     is_blocked: bool,
 }
@@ -78,7 +77,10 @@ pub(super) fn group_by_root_cause(
             groups.push(problem);
         }
     }
-    let mut groups: Vec<_> = groups.into_iter().map(Problem::into_diagnostic).collect();
+    let mut groups: Vec<_> = groups
+        .into_iter()
+        .map(|group| group.into_diagnostic(evidence))
+        .collect();
     groups.iter_mut().for_each(name_members);
     groups
 }
@@ -121,8 +123,7 @@ impl<'s> Problem<'s> {
             other_commands: commands(true),
             storage,
             at_risk,
-            unused: fix::unused_volumes(&evidence.index, &diagnostic.subject()),
-            unused_by_members: Vec::new(),
+            members: Vec::new(),
             is_pod,
             is_blocked: subject.is_some_and(|subject| evidence.is_blocked(subject)),
             diagnostic,
@@ -130,15 +131,20 @@ impl<'s> Problem<'s> {
     }
 
     /// Returns the diagnostic of a group. Its fix does not warn about the PVs of the other members.
-    fn into_diagnostic(mut self) -> Diagnostic {
-        let is_own = |volume: &Volume| self.unused.iter().any(|it| std::ptr::eq(*it, volume));
-        self.unused_by_members.retain(|volume| !is_own(volume));
-        fix::name_unused_volumes(self.diagnostic, self.unused_by_members)
+    fn into_diagnostic(self, evidence: &Evidence<'s>) -> Diagnostic {
+        let unused = |subject: &ObjectRef| fix::unused_volumes(&evidence.index, subject);
+        let mut volumes = Vec::from_iter(self.members.iter().flat_map(unused));
+        if volumes.is_empty() {
+            return self.diagnostic;
+        }
+        let own = unused(&self.diagnostic.subject());
+        volumes.retain(|volume| !own.iter().any(|it| std::ptr::eq(*it, *volume)));
+        fix::name_unused_volumes(self.diagnostic, volumes)
     }
 
     fn absorb(&mut self, member: Problem<'s>) {
-        let unused = member.unused.into_iter().chain(member.unused_by_members);
-        self.unused_by_members.extend(unused);
+        self.members.push(member.diagnostic.subject());
+        self.members.extend(member.members);
         if member.diagnostic.namespace == self.diagnostic.namespace {
             self.storage.extend(member.storage);
         }
