@@ -116,7 +116,7 @@ fn fix(rule: &Rule, lang: Lang) -> Html {
         <div class="why">
             for (index, fix) in fixes.iter().enumerate() {
                 if index > 0 {
-                    <p><strong>{ tsunagu_why::text::Label::Alternative.text(lang) }</strong></p>
+                    <strong class="alternative">{ tsunagu_why::text::Label::Alternative.text(lang) }</strong>
                 }
                 <div class="fix">{ steps(fix, lang) }</div>
             }
