@@ -169,7 +169,7 @@ pub(crate) enum KubectlCommand {
     /// List the simulated kinds
     ApiResources {
         /// Only those with or without a namespace
-        #[arg(long)]
+        #[arg(long, require_equals = true)]
         namespaced: Option<bool>,
     },
     /// Print the address of the control plane
@@ -614,7 +614,7 @@ pub(crate) struct Delete {
     #[arg(long, require_equals = true, num_args = 0..=1, default_missing_value = "background")]
     #[arg(value_parser = ["background", "foreground", "orphan", "true", "false"])]
     pub(crate) cascade: Option<String>,
-    /// Whether to wait until the objects are gone
+    /// Wait until the objects are gone, unless --wait=false
     #[arg(long, default_value = "true")]
     pub(crate) wait: bool,
     /// How long to wait
@@ -648,7 +648,7 @@ pub(crate) enum RolloutCommand {
         /// How long to wait
         #[arg(long, value_parser = duration)]
         timeout: Option<Millis>,
-        /// Whether to wait
+        /// Wait until it is complete, unless --watch=false
         #[arg(short, long, default_value = "true")]
         watch: bool,
     },

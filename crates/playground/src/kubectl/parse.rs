@@ -38,7 +38,8 @@ pub(crate) fn parse_arguments<T: Parser>(call: &mut Call<'_>) -> Result<Option<T
 
     match error.kind() {
         ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
-            call.print(error.to_string().trim_end());
+            let help = plain_help::<T>(program, &typed).unwrap_or(error);
+            call.print(help.to_string().trim_end());
             Ok(None)
         }
         ErrorKind::InvalidSubcommand | ErrorKind::UnknownArgument => {
@@ -63,6 +64,19 @@ fn with_verb_first(words: &[String]) -> Vec<String> {
         words.rotate_left(verb);
     }
     words
+}
+
+/// Returns the help that a line asks for, with the boolean flags as they are declared. With their
+/// optional values, clap would need two lines for each.
+fn plain_help<T: Parser>(program: &str, typed: &[String]) -> Option<clap::Error> {
+    let words = typed
+        .iter()
+        .map(String::as_str)
+        .filter(|word| !word.contains('='));
+    let result = T::command().try_get_matches_from([program].into_iter().chain(words));
+    result
+        .err()
+        .filter(|error| error.kind() == ErrorKind::DisplayHelp)
 }
 
 /// Lets every boolean flag of a command and of its subcommands take a value, as in `--wait=false`.
