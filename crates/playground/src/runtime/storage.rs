@@ -327,9 +327,10 @@ impl Runtime {
     fn export_directory(&self, name: Rc<str>, server: &str, path: &str) -> Result<Mount, String> {
         // A node loses its disk with its zone.
         let disk = self.disks.get(&name).ok_or("Connection timed out")?;
-        if disk.get(path).is_none() {
-            return Err(no_such_export(server, path));
-        }
+        let inode = disk
+            .get(path)
+            .ok_or_else(|| refusal(server, path, Errno::NotFound))?;
+        check_export(inode, server, path)?;
         Ok(Mount {
             source: path.into(),
             server: Some(server.into()),
@@ -341,15 +342,16 @@ impl Runtime {
         let address = format!("{server}{path}");
         for (name, disk) in self.shares(server) {
             if let Some(rest) = strip_directory(&address, &disk.device)
-                && disk.get(rest).is_some()
+                && let Some(inode) = disk.get(rest)
             {
+                check_export(inode, server, path)?;
                 return Ok(Mount {
                     source: normalize(rest),
                     ..Mount::root(name.clone())
                 });
             }
         }
-        Err(no_such_export(server, path))
+        Err(refusal(server, path, Errno::NotFound))
     }
 
     /// Returns the disks of the PVs that a CSI driver keeps on a server, with their names.
@@ -361,8 +363,16 @@ impl Runtime {
     }
 }
 
-fn no_such_export(server: &str, path: &str) -> String {
-    let reason = Errno::NotFound;
+/// Refuses to export anything but a directory.
+fn check_export(inode: &Inode, server: &str, path: &str) -> Result<(), String> {
+    if inode.is_directory() {
+        Ok(())
+    } else {
+        Err(refusal(server, path, Errno::NotADirectory))
+    }
+}
+
+fn refusal(server: &str, path: &str, reason: Errno) -> String {
     format!("mounting {server}{path} failed, reason given by server: {reason}")
 }
 
