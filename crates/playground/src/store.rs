@@ -55,6 +55,8 @@ pub(crate) struct Store {
     changes: [Vec<Change>; 2],
     /// Whether an object has been deleted or got other owners since the garbage collector ran.
     may_have_garbage: bool,
+    /// Whether the request for each PVC named a class. Its manifest no longer shows that.
+    chosen_classes: Rc<BTreeMap<Key, bool>>,
     seeds: Seeds,
 }
 
@@ -142,8 +144,9 @@ impl Store {
     }
 
     /// Returns the objects of a kind that an object owns.
-    pub(crate) fn dependents(&self, kind: Kind, owner: &Object) -> Vec<Object> {
-        self.select(kind, |object| object.is_owned_by(owner))
+    pub(crate) fn dependents(&self, kind: Kind, owner: &Value) -> Vec<Object> {
+        let uid = owner.uid();
+        self.select(kind, |object| object.has_owner(uid))
     }
 
     /// Returns whether the cluster has a kind. A custom one needs its definition.
@@ -163,6 +166,11 @@ impl Store {
     /// Returns the StorageClass of a PVC or a PV.
     pub(crate) fn class_of(&self, object: &Value) -> Option<&Object> {
         self.get(&Kind::CLASS.key("", object.class_name()?))
+    }
+
+    /// Returns whether a PVC has its class because it asked for it, and not by default.
+    pub(crate) fn has_chosen_class(&self, claim: &Object) -> bool {
+        self.chosen_classes.get(&claim.key) == Some(&true)
     }
 
     /// Returns the PV that a PVC names.

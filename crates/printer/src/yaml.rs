@@ -201,7 +201,7 @@ impl Printer {
             let handle = self
                 .volume(name)
                 .map_or(name.as_str(), |volume| &volume.spec.handle);
-            format!("kubernetes.io/csi/{}^{handle}", self.driver_of(name))
+            unique_volume_name(&format!("{}^{handle}", self.driver_of(name)))
         });
 
         json!({
@@ -496,6 +496,12 @@ fn list_or_null(items: impl IntoIterator<Item = impl Into<Value>>) -> Value {
     } else {
         items.into()
     }
+}
+
+/// Returns the name of a CSI volume in the status of a Node. `id` is `DRIVER^HANDLE`.
+#[must_use]
+pub fn unique_volume_name(id: &str) -> String {
+    format!("kubernetes.io/csi/{id}")
 }
 
 /// Removes the fields whose value is null, at any depth.

@@ -4,7 +4,7 @@
 use super::{Cluster, drivers, fields, platforms, provisioner};
 use crate::json::JsonExt;
 use crate::notes::Notes;
-use crate::objects::{ClassExt, ContainerExt, PodSpecExt, ResourceExt, VolumeExt};
+use crate::objects::{ClassExt, ContainerExt, PodSpecExt, ResourceExt, VolumeExt, pod};
 use crate::runtime::{Source, is_valid_image, serving_node, surely_exists};
 use crate::store::{Kind, Object};
 use std::collections::BTreeSet;
@@ -137,7 +137,7 @@ fn repeated_claim_note(object: &Object) -> Option<Text> {
     let mut seen = BTreeSet::new();
     let volumes = object.pod_spec().volumes().iter();
     let name = volumes
-        .filter_map(|volume| volume.at("/persistentVolumeClaim/claimName").as_str())
+        .filter_map(pod::claim_name)
         .find(|name| !seen.insert(*name))?;
     Some(localized!(
         "PVC {name} を複数のボリュームで指定した Pod は、Kubernetes 1.34 までは ContainerCreating のままになる。ここでは 1.35 以降と同じく動く。",

@@ -2,8 +2,7 @@
 //! of the playground.
 
 use super::{Cluster, platforms};
-use crate::json::JsonExt;
-use crate::objects::{ClaimExt, ClassExt, ResourceExt, StorageExt, meta};
+use crate::objects::{ClaimExt, ClassExt, ResourceExt, StorageExt};
 use crate::store::{Kind, Object, Store};
 use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{ClaimId, ClaimMatcher, ClaimSpec, Volume};
@@ -64,17 +63,14 @@ fn missing_class(store: &Store, claim: &Object) -> Option<Text> {
     ))
 }
 
-/// Names a PV that a PVC would get, if it did not have the default class. A manifest that asks for
-/// that class needs no note, but only `apply` keeps one.
+/// Names a PV that a PVC would get, if it did not have the default class. A PVC that has asked for
+/// that class needs no note.
 fn passed_over(cluster: &Cluster, claim: &Object) -> Option<Text> {
     let class = cluster
         .store
         .class_of(claim)
         .filter(|class| class.is_default_class())?;
-    let is_chosen = claim
-        .text(meta::LAST_APPLIED)
-        .contains("\"storageClassName\"");
-    if is_chosen || !claim.data_source().is_null() {
+    if cluster.store.has_chosen_class(claim) || !claim.data_source().is_null() {
         return None;
     }
     let id = cluster.model.claim_id(claim)?;

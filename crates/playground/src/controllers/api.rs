@@ -196,8 +196,8 @@ impl Api<'_> {
         self.store.set(key, fields);
     }
 
-    fn check_and_admit(&self, key: &Key, manifest: Value) -> error::Result<Object> {
-        let object = self.check_create(key, manifest)?;
+    fn check_and_admit(&mut self, key: &Key, manifest: Value) -> error::Result<Object> {
+        let object = self.store.check_create(key, manifest)?;
         (self.admit)(&object, self.store)?;
         Ok(object)
     }

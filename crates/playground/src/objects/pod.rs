@@ -16,6 +16,11 @@ pub(crate) const VOLUMES: &str = "/spec/volumes";
 /// The lists of containers in the spec of a pod, in the order in which they start.
 pub(crate) const CONTAINER_LISTS: [&str; 2] = ["initContainers", "containers"];
 
+/// Returns the PVC that a volume of a pod names, if it is of that kind.
+pub(crate) fn claim_name(volume: &Value) -> Option<&str> {
+    volume.at("/persistentVolumeClaim/claimName").as_str()
+}
+
 /// Reads a Pod.
 pub(crate) trait PodExt: ResourceExt {
     /// Returns its node, once it has been scheduled or if it names one itself.

@@ -2,7 +2,7 @@
 
 use super::{Key, Kind};
 use crate::json::JsonExt;
-use crate::objects::{PodExt, PodSpecExt, ResourceExt};
+use crate::objects::{PodExt, PodSpecExt, ResourceExt, pod};
 use serde_json::{Value, json};
 use std::ops::Deref;
 use std::rc::Rc;
@@ -73,16 +73,20 @@ impl Object {
         self.spec().volumes().iter().filter_map(|volume| {
             let name = match volume.get("ephemeral") {
                 Some(_) => &format!("{}-{}", self.key.name, volume.text("/name")),
-                None => volume.at("/persistentVolumeClaim/claimName").as_str()?,
+                None => pod::claim_name(volume)?,
             };
             Some((volume, self.key.sibling(Kind::CLAIM, name)))
         })
     }
 
     pub(crate) fn is_owned_by(&self, owner: &Object) -> bool {
+        self.has_owner(owner.uid())
+    }
+
+    pub(super) fn has_owner(&self, uid: &str) -> bool {
         self.owner_references()
             .iter()
-            .any(|reference| reference["uid"] == owner.uid())
+            .any(|reference| reference["uid"] == uid)
     }
 
     /// Returns whether its controller has this kind. That of a static pod is its Node.

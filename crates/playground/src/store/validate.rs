@@ -36,17 +36,19 @@ pub(crate) use quotas::quota_status;
 use super::{Key, Kind, Object, SYSTEM_FIELDS, Store, Verb};
 use crate::error::Result;
 use crate::json::JsonExt;
-use crate::objects::ResourceExt;
+use crate::objects::{ResourceExt, StorageExt};
 use checks::find_errors;
 use serde_json::Value;
+use std::rc::Rc;
 
 /// The namespaces that cannot be deleted.
 const IMMORTAL_NAMESPACES: [&str; 3] = ["default", "kube-public", "kube-system"];
 
 impl Store {
     /// Validates a request to create an object, and returns the object without its UID. A key
-    /// without a name gets one from `generateName`.
-    pub(crate) fn check_create(&self, key: &Key, mut manifest: Value) -> Result<Object> {
+    /// without a name gets one from `generateName`. The store only remembers whether a valid PVC
+    /// has [chosen its class](Store::has_chosen_class).
+    pub(crate) fn check_create(&mut self, key: &Key, mut manifest: Value) -> Result<Object> {
         let prefix = manifest.generate_name().unwrap_or_default();
         let key = if key.name.is_empty() && !prefix.is_empty() {
             self.generate_name(key, prefix)
@@ -61,6 +63,7 @@ impl Store {
             manifest.set(field, Value::Null);
         }
         normalize(&key, &mut manifest);
+        let names_class = manifest.class_name().is_some();
         self.complete_new(&key, &mut manifest);
         find_errors(key.kind, &manifest).into_result(&key)?;
 
@@ -68,6 +71,9 @@ impl Store {
         self.check_policies(&object, None)?;
         if self.get(&object.key).is_some() {
             return Err(object.key.error("AlreadyExists", "already exists"));
+        }
+        if object.key.kind == Kind::CLAIM {
+            Rc::make_mut(&mut self.chosen_classes).insert(object.key.clone(), names_class);
         }
         Ok(object)
     }

@@ -10,6 +10,7 @@ use crate::store::Kind;
 use serde_json::{Value, json};
 use tsunagu_model::cluster::{Node, VolumeId};
 use tsunagu_model::names::NodeId;
+use tsunagu_printer::yaml::unique_volume_name;
 
 /// The annotation by which a kubelet leaves attaching to the controller.
 const ATTACH_DETACH: &str =
@@ -56,10 +57,11 @@ fn describe_machine(node: &mut Value, id: NodeId) {
     node.set("/status/capacity", capacity);
 }
 
-/// Lists the disks that are attached to a node, and those that it uses.
+/// Lists the disks that are attached to a node, and those that it uses. The printer would list
+/// every PV, because the model does not know which are NFS exports or directories of a node.
 fn list_volumes(printed: &mut Value, node: &Node, runtime: &Runtime) {
     let unique_name = |id: &VolumeId| match runtime.source(*id)? {
-        Source::Disk(disk) => Some(format!("kubernetes.io/csi/{disk}")),
+        Source::Disk(disk) => Some(unique_volume_name(disk)),
         Source::Export(..) | Source::Host(_) => None,
     };
     let attached = node.volumes_attached.iter().filter_map(unique_name);

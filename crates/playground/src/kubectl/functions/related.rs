@@ -27,20 +27,19 @@ pub(super) fn pods_using(store: &Store, claim: &Value) -> Value {
 
 /// Returns how many pods of a workload are in a phase.
 pub(super) fn count_pods(store: &Store, workload: &Value, phase: &str) -> usize {
-    let pods = controlled_by(store, Kind::POD, workload);
-    pods.filter(|pod| pod.phase() == phase).count()
+    let pods = store.dependents(Kind::POD, workload);
+    pods.iter().filter(|pod| pod.phase() == phase).count()
 }
 
 /// Returns the ReplicaSets of a Deployment in two lists, oldest first: the `new` one, which has its
 /// pod template, and the `old` ones.
 pub(super) fn replica_sets(store: &Store, deployment: &Value) -> Value {
     let template = deployment.template_without_hash();
-    let mut sets: Vec<&Value> = controlled_by(store, Kind::REPLICA_SET, deployment)
-        .map(|set| &**set)
-        .collect();
+    let mut sets = store.dependents(Kind::REPLICA_SET, deployment);
     sets.sort_by_key(|set| (set.created_at(), set.revision()));
     let (new, old): (Vec<_>, Vec<_>) = sets
-        .into_iter()
+        .iter()
+        .map(|set| &**set)
         .partition(|set| set.template_without_hash() == template);
     json!({"new": new, "old": old})
 }
@@ -67,17 +66,4 @@ pub(super) fn ready_endpoints(store: &Store, service: &Value, port_name: &str) -
         }
     }
     abridge(&addresses)
-}
-
-fn controlled_by<'s>(
-    store: &'s Store,
-    kind: Kind,
-    owner: &'s Value,
-) -> impl Iterator<Item = &'s Object> {
-    let objects = store.list_in(kind, owner.namespace());
-    objects.filter(|object| {
-        object
-            .controller()
-            .is_some_and(|own| own["uid"] == owner.uid())
-    })
 }
