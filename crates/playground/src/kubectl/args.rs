@@ -610,8 +610,9 @@ pub(crate) struct Delete {
     /// The same as --grace-period=1
     #[arg(long)]
     pub(crate) now: bool,
-    /// What happens to the dependents
+    /// For the dependents: background, foreground or orphan
     #[arg(long, require_equals = true, num_args = 0..=1, default_missing_value = "background")]
+    #[arg(hide_possible_values = true)]
     #[arg(value_parser = ["background", "foreground", "orphan", "true", "false"])]
     pub(crate) cascade: Option<String>,
     /// Wait until the objects are gone, unless --wait=false

@@ -66,8 +66,8 @@ fn with_verb_first(words: &[String]) -> Vec<String> {
     words
 }
 
-/// Returns the help that a line asks for, with the boolean flags as they are declared. With their
-/// optional values, clap would need two lines for each.
+/// Returns the help that a line asks for, with the boolean flags as they are declared: `--all`
+/// instead of `--all[=<BOOL>]`.
 fn plain_help<T: Parser>(program: &str, typed: &[String]) -> Option<clap::Error> {
     let words = typed
         .iter()
