@@ -20,8 +20,8 @@ pub(crate) struct FileObject {
     pub(crate) key: Key,
     /// As it is written.
     pub(crate) manifest: Value,
-    /// The API server's answer to a value of a wrong type or to an unknown field. It is looked for
-    /// only with [`Validation::On`].
+    /// The API server's answer to a value of a wrong type or to an unknown field, if it has one.
+    /// `replace --force` needs it even with [`Validation::Off`].
     pub(crate) decoding: Result,
 }
 
@@ -47,12 +47,8 @@ pub(crate) fn read_objects(
         };
         // kubectl itself needs only the metadata.
         decode(&key, &mut json!({"metadata": manifest["metadata"]}), locate)?;
-        let decoding = match validation {
-            Validation::On => decode_strictly(&key, manifest, locate),
-            Validation::Off => Ok(()),
-        };
         Ok(FileObject {
-            decoding,
+            decoding: decode_strictly(&key, manifest, locate),
             manifest: manifest.clone(),
             key,
         })
