@@ -87,7 +87,9 @@ notComparable:
 races:
   - of: describe (pod everything|pvc (site|data-db-0|everything-raw)|replicaset|node|pdb)
     lines:
-      - 'Warning FailedScheduling .*waiting for ephemeral volume'
+      # The scheduler may count its second attempt as a repetition of the first, which lacked the
+      # ephemeral volume. The pod's condition has the last message, and is compared.
+      - 'Warning FailedScheduling'
       - 'Normal (WaitForFirstConsumer|RegisteredNode|NoPods)'
       - '.*combined from similar events'
 
