@@ -40,11 +40,7 @@ export function cases() {
     });
 }
 
-/**
- * Diagnoses `input` with the CLI and returns the result in the format of `readDiagnosis`. In the
- * CLI's JSON, `answers` are the diagnoses, `because` is the chain of causes, `ways` are the fixes,
- * and `ask` lists the commands to run next.
- */
+/** Diagnoses `input` with the CLI and returns the result in the format of `readDiagnosis`. */
 export function diagnoseWithCli(input, lang) {
   const { stdout, error } = spawnSync(cliPath, ['why', '--json', '--lang', lang], { input });
   if (error) throw error;
@@ -65,7 +61,7 @@ export function diagnoseWithCli(input, lang) {
     assumptions: isAboutManifests ? [outlook] : [],
     causes: evidence.filter(item => !item.background).map(item => item.summary),
     // The texts of each step in the order of the page, where risks precede what the reader acts on.
-    fixes: fixes.flatMap(fix =>
+    fixes: inDisplayOrder(fixes).flatMap(fix =>
       fix.steps.flatMap(step => {
         const instruction = step.summary ?? fix.summary;
         const risks = step.risks.map(risk => risk.summary);
@@ -75,6 +71,12 @@ export function diagnoseWithCli(input, lang) {
     ),
     nextSteps: nextSteps.map(item => item.command),
   };
+}
+
+/** Puts the fixes of the short answer first: the best one, and its conditional alternatives. */
+function inDisplayOrder(fixes) {
+  const isBrief = (fix, index) => index === 0 || fix.conditional;
+  return [...fixes.filter(isBrief), ...fixes.filter((fix, index) => !isBrief(fix, index))];
 }
 
 /** Runs in the page. Enters `text`, if given, and returns the diagnosis once it is complete. */
