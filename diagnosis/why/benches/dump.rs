@@ -47,13 +47,14 @@ fn measure(name: &str, format: &str, text: &str) -> Duration {
         return Duration::ZERO;
     }
 
-    // Make the object names and namespaces of the recorded cases unique in each copy.
+    // Make the names, namespaces and volume handles of the recorded cases unique in each copy.
     let copy = |index| {
         text.replace("roll", &format!("roll{index}"))
             .replace("web", &format!("web{index}"))
             .replace("shop", &format!("shop{index}"))
             .replace("pvc-", &format!("pvc-{index}-"))
             .replace("csi-", &format!("csi-{index}-"))
+            .replace("vol-", &format!("vol-{index}-"))
     };
     let dump = (0..INPUT_BYTES / text.len())
         .map(copy)
