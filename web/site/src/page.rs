@@ -242,13 +242,9 @@ impl Site<'_> {
                 lang,
             ),
         };
-        let width = match page {
-            Page::Front => Some("wide"),
-            Page::Playground(_) => Some("full"),
-            Page::Lesson(_) | Page::Rules => None,
-        };
+        let fills_window = matches!(page, Page::Playground(_));
         let body = html! {
-            <div class={classes!("page", width)}>
+            <div class={classes!("page", fills_window.then_some("full"))}>
                 { banner(root, language_link(format!("{root}{}", page.path(other)), other), lang) }
                 <main id="main">
                     if script.is_some() {

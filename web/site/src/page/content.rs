@@ -14,8 +14,8 @@ use yew::prelude::*;
 /// The chapter that the demo is from.
 const CHAPTER_URL: &str = "https://sharin-2a1.pages.dev/parts/csi";
 
-/// Renders the front page: the chapter's demo, the bet of lesson 3, the lessons, the playground, how
-/// to embed a figure, and the diagnosis.
+/// Renders the front page: what the site is, the chapter's demo, the bet of lesson 3, the lessons,
+/// the playground, how to embed a figure, and the diagnosis.
 pub(super) fn front(
     root: &str,
     showcase: Option<Html>,
@@ -27,14 +27,13 @@ pub(super) fn front(
     html! {
         <>
             <div class="hero">
-                // The figure shows the same title.
-                <h1 class="visually-hidden">{ (volumes::FIGURE.title)(lang) }</h1>
+                { heading(SiteText::FrontTitle.text(lang)) }
+                <p class="lead">{ SiteText::Lead.text(lang) }</p>
                 { island(&volumes::FIGURE, None, lang) }
                 <p class="source">
                     <a href={CHAPTER_URL}>{ SiteText::Chapter.text(lang) }</a>
                     <a href="#embedding">{ SiteText::Embedding.text(lang) }{ ARROW }</a>
                 </p>
-                <p>{ SiteText::Lead.text(lang) }</p>
                 <p class="start"><a href={first}>{ SiteText::Start.text(lang) }{ ARROW }</a></p>
             </div>
             // `start.js` loads this module second, so that it does not delay the chapter's demo.
