@@ -32,6 +32,7 @@ jobs:
         uses: actions/configure-pages@v5
       - env:
           TSUNAGU_SITE_URL: ${{ steps.pages.outputs.base_url }}
+          TSUNAGU_REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
         run: |
           cargo xtask dist site
           mkdir site

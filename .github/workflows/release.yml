@@ -51,7 +51,9 @@ jobs:
           pattern: cli-*
           merge-multiple: true
           path: dist/release
-      - run: >-
+      - env:
+          TSUNAGU_REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
+        run: >-
           cargo xtask dist krew npm site
           --base-url "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME"
       # `cargo xtask test dist` would rebuild the files instead of testing these.

@@ -126,6 +126,7 @@ fn invalid_link_shows_an_alert_and_resets_the_figure() {
 const SITE: Site = Site {
     template: include_str!("../../../index.html"),
     base_url: None,
+    repository_url: None,
     version: "1",
     playground: None,
 };
@@ -248,6 +249,29 @@ fn pages_have_their_own_metadata_with_absolute_urls_if_the_site_has_one() {
             1
         );
         assert!(sitemap.contains(&format!("<loc>{base}{}</loc>", page.path(lang))));
+    }
+}
+
+#[test]
+fn pages_link_to_the_repository_only_if_its_url_is_known() {
+    let repository = "https://example.com/owner/tsunagu";
+    let guide = format!("{repository}/blob/HEAD/docs/embedding.md");
+    let published = Site {
+        repository_url: Some(repository),
+        ..SITE
+    };
+    for lang in Lang::ALL {
+        let lesson = published.render(Page::Lesson(0), lang);
+        assert_eq!(count(&lesson, "href", repository), 1);
+
+        let embedding_section = |site: Site| {
+            let front = site.render(Page::Front, lang);
+            between(&front, "id=\"embedding\"", "</section>").concat()
+        };
+        let (linked, plain) = (embedding_section(published), embedding_section(SITE));
+        assert_eq!(between(&linked, "href=\"", "\""), [repository, &guide]);
+        assert!(plain.contains("docs/embedding.md"), "{plain}");
+        assert!(!plain.contains("href") && !plain.contains('['), "{plain}");
     }
 }
 

@@ -1,7 +1,8 @@
 //! Everything in the site.
 //!
 //! If `TSUNAGU_SITE_URL` is the URL at which the site will be published, the metadata gets absolute
-//! URLs and a sitemap is written.
+//! URLs and a sitemap is written. If `TSUNAGU_REPOSITORY_URL` is the URL of the project's repository
+//! on GitHub, the pages link to it.
 
 use crate::output::Output;
 use crate::wasm;
@@ -30,7 +31,9 @@ const PLAYGROUND: Option<App> = None;
 
 /// Builds the site into a directory in which Trunk has put the template, `index.html`.
 pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
-    let (template, base_url) = (template(output)?, base_url()?);
+    let template = template(output)?;
+    let base_url = url_from_env("TSUNAGU_SITE_URL")?.map(|url| url + "/");
+    let repository_url = url_from_env("TSUNAGU_REPOSITORY_URL")?;
     let mut version = 0;
     for module in wasm::compile(PACKAGES, "", profile)? {
         module.write(&module.name, output)?;
@@ -39,6 +42,7 @@ pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
     let site = Site {
         template: &template,
         base_url: base_url.as_deref(),
+        repository_url: repository_url.as_deref(),
         version: &format!("{version:x}"),
         playground: PLAYGROUND,
     };
@@ -86,13 +90,13 @@ fn template(output: &Output) -> Result<String> {
     Ok(lines.filter(|line| !line.contains("data-trunk")).collect())
 }
 
-/// Returns `TSUNAGU_SITE_URL` with one trailing slash, if it is set.
-fn base_url() -> Result<Option<String>> {
-    let url = env::var("TSUNAGU_SITE_URL").unwrap_or_default();
+/// Returns the URL in an environment variable without a trailing slash, if the variable is set.
+fn url_from_env(variable: &str) -> Result<Option<String>> {
+    let url = env::var(variable).unwrap_or_default();
     let is_absolute = url.starts_with("https://") || url.starts_with("http://");
     ensure!(
         url.is_empty() || (is_absolute && !url.contains(['?', '#', ' ', '<', '"'])),
-        "TSUNAGU_SITE_URL must look like https://example.com/tsunagu/, not `{url}`"
+        "{variable} must look like https://example.com/tsunagu/, not `{url}`"
     );
-    Ok(is_absolute.then(|| format!("{}/", url.trim_end_matches('/'))))
+    Ok(is_absolute.then(|| url.trim_end_matches('/').to_owned()))
 }

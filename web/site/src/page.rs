@@ -42,6 +42,8 @@ pub struct Site<'a> {
     pub template: &'a str,
     /// The absolute URL of the site's root with a trailing slash, if it is known.
     pub base_url: Option<&'a str>,
+    /// The absolute URL of the project's repository without a trailing slash, if it is known.
+    pub repository_url: Option<&'a str>,
     /// Changes with the WebAssembly modules, so that a browser does not use cached ones.
     pub version: &'a str,
     /// The application on [`Page::Playground`]. Without it, the page says that it is not built yet.
@@ -233,6 +235,7 @@ impl Site<'_> {
                 root,
                 self.playground.map(|app| (app.showcase)(lang)),
                 &challenges,
+                self.repository_url,
                 lang,
             ),
             Page::Lesson(index) => content::lesson(index, &challenges, lang),
@@ -252,6 +255,9 @@ impl Site<'_> {
                     }
                     { content }
                 </main>
+                if let Some(url) = self.repository_url.filter(|_| !fills_window) {
+                    <footer class="footer"><a href={url.to_owned()}>{ SiteText::SourceCode.text(lang) }</a></footer>
+                }
             </div>
         };
         (head, body)

@@ -18,12 +18,14 @@ texts! {
         BetLesson: "レッスン 3 で理由を確かめる", "Find out why in lesson 3";
         Chapter: "『sharin』の章「CSI とボリューム」のデモ", "From the chapter “CSI とボリューム” of the book sharin";
         Embedding: "本に埋め込む", "Embed it in your book";
+        // In these two, the brackets mark the text of a link.
         EmbeddingSteps:
-            "Tsunagu のリポジトリで `cargo xtask dist npm` を実行し、`dist/release` にできたパッケージを VitePress のサイトに `npm install` する。章にはこう書く。",
-            "Run `cargo xtask dist npm` in Tsunagu's repository, and `npm install` the package from `dist/release` in your VitePress site. Then add this to a chapter:";
+            "[Tsunagu のリポジトリ]で `cargo xtask dist npm` を実行し、`dist/release` にできたパッケージを VitePress のサイトに `npm install` する。章にはこう書く。",
+            "Run `cargo xtask dist npm` in [Tsunagu's repository], and `npm install` the package from `dist/release` in your VitePress site. Then add this to a chapter:";
         OtherHosts:
-            "ほかの図と、mdBook、HTML、iframe での手順は、リポジトリの `docs/embedding.md` にある。",
-            "`docs/embedding.md` in the repository lists the other figures, and covers mdBook, plain HTML and iframes.";
+            "ほかの図と、mdBook、HTML、iframe での手順は、リポジトリの [`docs/embedding.md`] にある。",
+            "[`docs/embedding.md`] in the repository lists the other figures, and covers mdBook, plain HTML and iframes.";
+        SourceCode: "Tsunagu のソースコード", "Tsunagu's source code";
         Position: "レッスン {number} / {count}", "Lesson {number} of {count}";
         Terminal: "YAML と kubectl", "YAML and kubectl";
         EtcdTerminal: "kubectl と etcdctl", "kubectl and etcdctl";

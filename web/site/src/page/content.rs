@@ -20,6 +20,7 @@ pub(super) fn front(
     root: &str,
     showcase: Option<Html>,
     challenges: &[Listing],
+    repository_url: Option<&str>,
     lang: Lang,
 ) -> Html {
     let first = format!("{root}{}", paths::lesson(LESSONS[0].slug, lang));
@@ -44,7 +45,7 @@ pub(super) fn front(
             </section>
             { lesson_list(root, challenges, lang) }
             { playground_section(root, showcase, challenges, lang) }
-            { embedding_section(lang) }
+            { embedding_section(repository_url, lang) }
             { diagnosis_card(root, lang) }
             <a class="next-lesson" href={format!("{root}{}", paths::error("index", lang))}>
                 <strong>{ SiteText::ReferenceTitle.text(lang) }{ ARROW }</strong>
@@ -225,7 +226,8 @@ fn playground_section(
     }
 }
 
-fn embedding_section(lang: Lang) -> Html {
+fn embedding_section(repository_url: Option<&str>, lang: Lang) -> Html {
+    let guide_url = repository_url.map(|url| format!("{url}/blob/HEAD/docs/embedding.md"));
     let recipe = format!(
         "<script setup>\nimport Tsunagu from 'tsunagu-embed/vue'\n</script>\n\n\
          <Tsunagu lesson=\"volumes\" lang=\"{}\" />",
@@ -234,11 +236,20 @@ fn embedding_section(lang: Lang) -> Html {
     html! {
         <section class="prose" id="embedding">
             <h2>{ SiteText::Embedding.text(lang) }</h2>
-            <p>{ inline_code(SiteText::EmbeddingSteps.text(lang)) }</p>
+            <p>{ with_link(SiteText::EmbeddingSteps.text(lang), repository_url) }</p>
             <pre><code>{ recipe }</code></pre>
-            <p>{ inline_code(SiteText::OtherHosts.text(lang)) }</p>
+            <p>{ with_link(SiteText::OtherHosts.text(lang), guide_url.as_deref()) }</p>
         </section>
     }
+}
+
+/// Renders text in which the words between brackets link to `url`, or are plain text without one.
+fn with_link(text: &str, url: Option<&str>) -> Html {
+    let span = |(index, span): (usize, &str)| match url {
+        Some(url) if index % 2 == 1 => html! { <a href={url.to_owned()}>{ inline_code(span) }</a> },
+        _ => inline_code(span),
+    };
+    text.split(['[', ']']).enumerate().map(span).collect()
 }
 
 fn diagnosis_card(root: &str, lang: Lang) -> Html {
