@@ -8,7 +8,8 @@ const base = 'http://site.test/page/';
 const files = new Set(readdirSync(repoPath('dist/page'), { recursive: true }));
 export const pages = new Map(
   [...files]
-    .filter(file => file.endsWith('.html'))
+    // The links of `404.html` depend on the address at which it is served.
+    .filter(file => file.endsWith('.html') && file !== '404.html')
     .map(file => [file, readFileSync(repoPath(`dist/page/${file}`), 'utf8')]),
 );
 /** What the fragment of the playground can open. */

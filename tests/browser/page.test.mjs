@@ -39,6 +39,17 @@ for (const [locale, query, lang] of [
   );
 }
 
+for (const missing of ['nothing.html', 'ja/volumes/no/such/page/?lang=ja#top'])
+  test(
+    `the page for the missing ${missing} leads to the front page`,
+    { url: `/page/${missing}`, wait: false, allowedErrors: /\b404\b/ },
+    async ({ page }) => {
+      await page.getByRole('heading', { name: 'Page not found' }).waitFor();
+      await page.locator(`a[href="${site().url}/page/en/"]`).click();
+      await page.locator('html[lang="en"] #volumes[data-ready]').waitFor();
+    },
+  );
+
 const pathsWithFigures = paths.filter(path => path !== 'rules/');
 for (const [[lang, width], paths] of distribute(pathsWithFigures, [
   ['ja', 1280],

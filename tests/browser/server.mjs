@@ -21,6 +21,7 @@ const contentTypes = {
  * Serves each request from the first of `mounts` that matches its path. A mount has a path prefix
  * (`at`), a directory or an object that maps file names to contents (`from`), and optional
  * response `headers`. With `pause`, a response stops `before` a text, `until` a promise resolves.
+ * As on GitHub Pages, the response for a missing file is the mount's `404.html`, if it has one.
  *
  * `isolated` turns on cross-origin isolation, which improves the page's timer resolution from
  * 100 µs to 5 µs for the benchmarks. `brotli` compresses the responses. `initScript` is JavaScript
@@ -38,14 +39,15 @@ export async function serve(mounts, { isolated = false, brotli = false, initScri
       headers['cross-origin-embedder-policy'] = 'require-corp';
       headers['cross-origin-resource-policy'] = 'cross-origin';
     }
-    const file = mount && (await findFile(mount, path.slice(mount.at.length)));
+    const requested = mount && (await findFile(mount, path.slice(mount.at.length)));
+    const file = mount && (requested ?? (await findFile(mount, '404.html')));
     if (!file) {
       response.writeHead(404, { ...headers, 'content-type': 'text/plain' }).end(`no ${path}`);
       return;
     }
     headers['content-type'] = contentTypes[extname(file.name)] ?? 'application/octet-stream';
     if (brotli) headers['content-encoding'] = 'br';
-    response.writeHead(200, headers);
+    response.writeHead(requested ? 200 : 404, headers);
     let body = file.bytes;
     if (initScript && extname(file.name) === '.html')
       body = String(body).replace('<head>', () => `<head><script>${initScript}</script>`);

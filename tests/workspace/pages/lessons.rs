@@ -252,6 +252,22 @@ fn pages_have_their_own_metadata_with_absolute_urls_if_the_site_has_one() {
     }
 }
 
+/// `tests/browser/page.test.mjs` tests the page of a site that does not know its URL.
+#[test]
+fn not_found_page_has_absolute_links_if_the_site_has_a_url() {
+    let base = "https://example.com/tsunagu/";
+    let published = Site {
+        base_url: Some(base),
+        ..SITE
+    };
+    let html = published.render_not_found();
+    let (_, body) = html.split_once("<body>").expect("a body");
+    assert_eq!(
+        between(body, "href=\"", "\""),
+        ["", "ja/", "en/"].map(|path| format!("{base}{path}"))
+    );
+}
+
 #[test]
 fn pages_link_to_the_repository_only_if_its_url_is_known() {
     let repository = "https://example.com/owner/tsunagu";

@@ -54,6 +54,7 @@ pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
         }
     }
     output.write("index.html", site.render_root())?;
+    output.write("404.html", site.render_not_found())?;
     if let Some(sitemap) = site.sitemap() {
         output.write("sitemap.xml", sitemap)?;
     }

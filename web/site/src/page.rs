@@ -183,6 +183,24 @@ impl Site<'_> {
         self.fill(&lang_attribute(Lang::En), &head, body)
     }
 
+    /// Returns `404.html`, which a static host serves at every address that has no file. The
+    /// address does not tell the reader's language, so the page has both.
+    #[must_use]
+    pub fn render_not_found(self) -> String {
+        let title = Lang::ALL.map(|lang| SiteText::NotFound.text(lang));
+        let mut head = format!(
+            "<title>{} — Tsunagu</title>{}",
+            title.join(" / "),
+            style_and_preferences(&page_style(&[]))
+        );
+        if self.base_url.is_none() {
+            let script = include_str!("../not-found.js");
+            head += &format!(r#"<script type="module">{script}</script>"#);
+        }
+        let body = content::not_found(self.base_url.unwrap_or("/"));
+        self.fill(&lang_attribute(Lang::En), &head, body)
+    }
+
     /// Returns the template with these attributes of `<html>`, additions to the head, and body.
     #[must_use]
     pub fn fill(self, attributes: &str, head: &str, body: Html) -> String {
@@ -210,9 +228,7 @@ impl Site<'_> {
         let app = self
             .playground
             .filter(|_| matches!(page, Page::Playground(_)));
-        let style = stylesheet(bundles.unwrap_or_default())
-            + PAGE_STYLE
-            + include_str!("../lesson.css")
+        let style = page_style(bundles.unwrap_or_default())
             + self
                 .playground
                 .filter(|_| matches!(page, Page::Front | Page::Playground(_)))
@@ -221,10 +237,7 @@ impl Site<'_> {
             .map(|module| self.script(START_SCRIPT, &format!("{root}site-{module}")))
             .or(app.map(|app| self.script(app.start_script, &format!("{root}playground"))));
         let mut head = self.metadata(page, root, lang);
-        head += &format!(
-            "<style>{}</style><script>{PREFERENCES_SCRIPT}</script>",
-            minify(&style)
-        );
+        head += &style_and_preferences(&style);
         head += script.as_deref().unwrap_or_default();
 
         let other = lang.other();
@@ -321,6 +334,17 @@ pub fn script_notices(lang: Lang) -> Html {
             </p>
         </>
     }
+}
+
+/// Returns the CSS of a page whose figures are in these bundles.
+fn page_style(bundles: &[Bundle]) -> String {
+    stylesheet(bundles) + PAGE_STYLE + include_str!("../lesson.css")
+}
+
+/// Returns the elements of the head that style a page, in the theme that the reader has chosen.
+fn style_and_preferences(style: &str) -> String {
+    let style = minify(style);
+    format!("<style>{style}</style><script>{PREFERENCES_SCRIPT}</script>")
 }
 
 fn lang_attribute(lang: Lang) -> String {

@@ -44,6 +44,8 @@ texts! {
         NotBuilt:
             "このページはまだビルドされていません。cargo xtask serve の実行中は、完了すると自動的に表示されます。レッスンはすでに使えます。",
             "This page has not been built yet. While cargo xtask serve runs, it appears when it is ready. The lessons already work.";
+        NotFound: "ページが見つかりません", "Page not found";
+        ToFrontPage: "Tsunagu のトップページへ", "Go to Tsunagu's front page";
         DiagnosisLink: "診断", "Diagnose";
         DiagnosisTitle: "Pod が動かないとき", "Is your pod stuck?";
         DiagnosisLead:

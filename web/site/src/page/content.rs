@@ -8,6 +8,7 @@ use tsunagu_figures::{CLUSTER, node_failure, pv_binding, reclaim, rollout, volum
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
 use tsunagu_protocol::{Listing, page_file};
+use tsunagu_ui::components::Brand;
 use tsunagu_ui::{ARROW, inline_code, unbroken};
 use yew::prelude::*;
 
@@ -147,6 +148,25 @@ pub(super) fn rules(lang: Lang) -> Html {
                 { for LESSONS.iter().map(section) }
             </div>
         </>
+    }
+}
+
+/// Renders the body of `404.html`. `root` is the URL of the site's root, with a trailing slash.
+pub(super) fn not_found(root: &str) -> Html {
+    let section = |lang: Lang| {
+        let front = format!("{root}{}", paths::front(lang));
+        html! {
+            <section lang={lang.tag()}>
+                { heading(SiteText::NotFound.text(lang)) }
+                <p class="start"><a href={front}>{ SiteText::ToFrontPage.text(lang) }{ ARROW }</a></p>
+            </section>
+        }
+    };
+    html! {
+        <div class="page">
+            <header class="banner"><Brand href={root.to_owned()} /></header>
+            <main>{ for Lang::ALL.map(section) }</main>
+        </div>
     }
 }
 
