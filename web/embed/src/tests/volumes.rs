@@ -221,7 +221,8 @@ async fn read_only_many_attaches_to_both_nodes() {
     let demo = Demo::new(&[("mode", "ReadOnlyMany")]).await;
     demo.assert_accepts("attach node-a, attach node-b").await;
     assert_eq!(demo.diagram().attached_nodes, ["node-a", "node-b"]);
-    demo.figure.assert_verdict_contains("no pod write");
+    demo.figure
+        .assert_verdict_contains("does not itself prevent writes");
 }
 
 #[wasm_bindgen_test]

@@ -301,8 +301,8 @@ fn pod(name: &Name, state: PodState) -> PodPicture {
 }
 
 /// Returns the file on the volume. Each pod writes one line when it mounts the volume, and a pod
-/// that was force detached is drawn as if it never stopped. A read-only volume is restored from a
-/// backup, since nobody could fill it later.
+/// that was force detached is drawn as if it never stopped. ReadOnlyMany would not stop a pod from
+/// writing, but the pods use that mode as it is meant: they only read a file from a backup.
 pub(crate) fn orders(cluster: &Cluster) -> Orders {
     let mut orders = Orders::default();
     if cluster.settings.mode == AccessMode::ReadOnlyMany {

@@ -34,8 +34,8 @@ texts! {
             "ReadWriteOnce は、1 台のノードから読み書きできる。",
             "ReadWriteOnce lets one node read and write.";
         MeansReadOnly:
-            "ReadOnlyMany は何台からでも読めるが、どの Pod も書けない。",
-            "ReadOnlyMany lets many nodes read, and no pod write.";
+            "ReadOnlyMany は何台からでも読むための指定で、書き込みを禁じるものではない。",
+            "ReadOnlyMany is meant for reading on many nodes, but does not itself prevent writes.";
         MeansFileShare:
             "ReadWriteMany は何台からでも書けるが、NFS などのファイルストレージが要る。",
             "ReadWriteMany lets many nodes write, but needs file storage such as NFS.";
