@@ -2,7 +2,7 @@
 // Each test holds back a response. `playground-loading.test.mjs` does the same for the playground.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { markup } from '../../dist/embed/prerendered.js';
+import { figures as embeddedFigures } from '../../dist/embed/figures.js';
 import { lessons, press } from './figures.mjs';
 import {
   delayRequests,
@@ -190,7 +190,9 @@ test(
 );
 
 test('no figure opens with a kind of control that is not recorded', {}, async ({ page }) => {
-  await page.setContent(Object.values(markup).join(''));
+  const figures = [...embeddedFigures.values()].filter(({ bundle }) => bundle !== 'playground');
+  const modules = await Promise.all(figures.map(figure => figure.importMarkup()));
+  await page.setContent(modules.map(({ markup }) => markup({ lang: 'en' })).join(''));
   const others = 'input:not([type="radio"], [type="range"]), select, textarea';
   assert.equal(await page.locator(others).count(), 0);
 });

@@ -1,6 +1,6 @@
 // The custom element in a host page: attributes, events, DOM moves, keyboard input and cleanup.
 import assert from 'node:assert/strict';
-import { bundleOf } from '../../dist/embed/prerendered.js';
+import { figures } from '../../dist/embed/figures.js';
 import { maxHeights } from './figures.mjs';
 import { demo, host, ready, test, volumesFigure } from './harness.mjs';
 
@@ -71,8 +71,8 @@ test(
     assert.deepEqual(await requested(), ['chapter_bg.wasm']);
     const slugs = Object.keys(maxHeights);
     assert.deepEqual(
-      [...bundleOf.keys()].sort(),
-      slugs.toSorted(),
+      [...figures.keys()].sort(),
+      [...slugs, 'playground'].sort(),
       'figures.mjs lists every figure',
     );
     for (const slug of slugs.toReversed()) {

@@ -1,10 +1,7 @@
 // The embed in host pages: VitePress, mdBook, plain HTML with a strict CSP, and a sandboxed iframe.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import nodeTest from 'node:test';
-import { brotliCompressSync, constants } from 'node:zlib';
 import { createServer } from 'vitepress';
-import { bundleOf } from '../../dist/embed/prerendered.js';
 import { build } from '../hosts/build.mjs';
 import { assertFitsViewport } from './accessibility.mjs';
 import {
@@ -181,6 +178,25 @@ test(
   },
 );
 
+test(
+  'VitePress: after client-side navigation, the figure is in place as soon as the page is',
+  { viewport: { width: 1280, height: 900 } },
+  async ({ page }) => {
+    await page.goto(`${site().url}/book/parts/next`);
+    await ready(page);
+    // The element is defined by now. Without its scripts, only the component can draw the figure.
+    const release = await delayRequests(page, /\/chapter[._]/);
+    await page.locator('main').getByRole('link', { name: '前の章' }).click();
+    const following = page.getByText('別のノードへのアタッチは拒否される');
+    const top = () => following.evaluate(paragraph => paragraph.offsetTop);
+    const topAtFirst = await top();
+    assert.equal(await page.locator('.prerendered [data-figure="volumes"]').count(), 1);
+    release();
+    await ready(page);
+    assert.equal(await top(), topAtFirst);
+  },
+);
+
 crossBrowserTest('VitePress: the demo and the playground work', async tab => {
   const expectRefusal = async () => {
     await tab.waitFor('div:not([class]) > .figure-container');
@@ -305,30 +321,4 @@ test('the playground runs in a sandboxed cross-origin iframe', {}, async ({ page
   await ready(frame);
   await playground.prompt(frame).pressSequentially('kubectl get pvc\n');
   assert.match(await playground.lastOutput(frame), /Bound/);
-});
-
-// Only a full run has optimized modules.
-nodeTest('the figures keep their download budgets', { skip: !isFullRun }, () => {
-  for (const bundle of new Set([...bundleOf.values(), 'playground', 'engine-worker'])) {
-    const budget =
-      { [bundleOf.get('volumes')]: 200_000, 'engine-worker': 1_900_000 }[bundle] ?? 350_000;
-    const files = [
-      ...(bundle === 'engine-worker'
-        ? ['engine.js']
-        : ['tsunagu.js', 'early-input.js', 'prerendered.js']),
-      ...(bundle === 'playground' ? ['playground-screens.js'] : []),
-      `${bundle}.js`,
-      `${bundle}_bg.wasm`,
-    ];
-    const totalAt = quality => {
-      const params = { [constants.BROTLI_PARAM_QUALITY]: quality };
-      return files
-        .map(file => brotliCompressSync(readFileSync(`${embed}/${file}`), { params }).length)
-        .reduce((sum, size) => sum + size);
-    };
-    // The best compression takes seconds, so it is tried only if a faster level is not enough.
-    if (totalAt(9) <= budget) continue;
-    const total = totalAt(constants.BROTLI_MAX_QUALITY);
-    assert.ok(total <= budget, `${bundle}: ${total} bytes`);
-  }
 });

@@ -46,7 +46,7 @@ const packages = [
 ];
 run('npm', ['install', '--no-audit', '--no-fund', ...packages], options);
 
-write('docs/index.md', `# Volumes\n\n${documented("'tsunagu-embed/vue'")}`);
+write('docs/index.md', `# Volumes\n\n${documented('tsunagu-embed/vue/volumes')}`);
 write('docs/exercise.md', documented('my-challenge', 'challenges'));
 write('docs/my-challenge.yaml', readFileSync(repoPath('docs/challenge.yaml')));
 run(tool('vitepress'), ['build', 'docs', '--base', '/book/'], options);
@@ -109,20 +109,18 @@ for (const [name, directory] of [
 }
 
 nodeTest('the types accept every figure, and reject mistakes', async () => {
-  const { bundleOf } = await import(join(installed, 'prerendered.js'));
-  const figures = Object.fromEntries(
-    [...bundleOf.keys(), 'playground'].map(figure => [figure, true]),
-  );
+  const { figures } = await import(join(installed, 'figures.js'));
+  const names = Object.fromEntries([...figures.keys()].map(name => [name, true]));
   write(
     'usage.ts',
     `import { h } from 'vue';
     import type { FigureName } from 'tsunagu-embed';
-    import Tsunagu from 'tsunagu-embed/vue';
+    import VolumesDemo from 'tsunagu-embed/vue/volumes';
 
-    export const figures: Record<FigureName, true> = ${JSON.stringify(figures)};
-    h(Tsunagu, { lesson: 'volumes', lang: 'en', theme: 'dark', controls: 'chapter' });
+    export const figures: Record<FigureName, true> = ${JSON.stringify(names)};
+    h(VolumesDemo, { lang: 'en', theme: 'dark', controls: 'chapter' });
     // @ts-expect-error
-    h(Tsunagu, { lesson: 'volume' });
+    h(VolumesDemo, { lang: 'fr' });
     document.querySelector('tsunagu-demo')?.addEventListener('tsunagu:step', ({ detail }) => {
       detail.outcome.toUpperCase();
       // @ts-expect-error

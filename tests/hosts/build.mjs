@@ -1,22 +1,17 @@
 // Installs dist/embed into a VitePress site and an mdBook, as docs/embedding.md describes, and
 // builds them into target/hosts.
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 const resolvePath = path => fileURLToPath(new URL(path, import.meta.url));
 const embed = resolvePath('../../dist/embed');
+const vitepress = resolvePath('../node_modules/.bin/vitepress');
 
 const hosts = {
   vitepress: {
     embedDir: resolvePath('vitepress/docs/components/tsunagu'),
-    command: outDir => [
-      resolvePath('../node_modules/.bin/vitepress'),
-      'build',
-      resolvePath('vitepress/docs'),
-      '--outDir',
-      outDir,
-    ],
+    command: outDir => [vitepress, 'build', resolvePath('vitepress/docs'), '--outDir', outDir],
   },
   mdbook: {
     embedDir: resolvePath('mdbook/src/tsunagu'),
@@ -24,14 +19,33 @@ const hosts = {
   },
 };
 
+function installEmbed(directory) {
+  if (!existsSync(embed)) throw new Error('dist/embed is missing; run `cargo xtask embed`');
+  rmSync(directory, { recursive: true, force: true });
+  cpSync(embed, directory, { recursive: true });
+}
+
+const run = ([binary, ...args]) =>
+  execFileSync(binary, args, { stdio: ['ignore', 'ignore', 'inherit'] });
+
 /** Builds `vitepress` or `mdbook` and returns the output directory. */
 export function build(host) {
-  if (!existsSync(embed)) throw new Error('dist/embed is missing; run `cargo xtask embed`');
   const outDir = resolvePath(`../../target/hosts/${host}`);
   const { embedDir, command } = hosts[host];
-  rmSync(embedDir, { recursive: true, force: true });
-  cpSync(embed, embedDir, { recursive: true });
-  const [binary, ...args] = command(outDir);
-  execFileSync(binary, args, { stdio: ['ignore', 'ignore', 'inherit'] });
+  installEmbed(embedDir);
+  run(command(outDir));
   return outDir;
+}
+
+/**
+ * Builds a VitePress site whose only page is `markdown`, to be served at `/chapter/`. The embed is
+ * installed as the npm package. Returns the output directory, which the next call overwrites.
+ */
+export function buildChapter(markdown) {
+  const root = resolvePath('../../target/hosts/chapter');
+  installEmbed(`${root}/node_modules/tsunagu-embed`);
+  writeFileSync(`${root}/package.json`, '{ "type": "module" }');
+  writeFileSync(`${root}/index.md`, markdown);
+  run([vitepress, 'build', root, '--base', '/chapter/']);
+  return `${root}/.vitepress/dist`;
 }

@@ -32,7 +32,7 @@ export type FigureName =
   | 'request-path'
   | 'playground';
 
-/** The attributes of the element, which are also the props of the Vue component. */
+/** The attributes of the element, which are also the props of a Vue component, except for `lesson`. */
 export interface TsunaguAttributes {
   /** The name of the figure to show. Defaults to `volumes`. */
   lesson?: FigureName;
@@ -41,7 +41,10 @@ export interface TsunaguAttributes {
   theme?: 'auto' | 'light' | 'dark';
   /** A permalink code to start from, such as `v1.volumes.…`. */
   state?: string;
-  /** `chapter` hides undo, redo and the link button. Defaults to `full`. */
+  /**
+   * `chapter` hides undo, redo and the link button, and the two access modes of `volumes` that the
+   * chapter's demo lacks. Defaults to `full`.
+   */
   controls?: 'full' | 'chapter';
   /** For the playground: the name of a built-in challenge, or the text of a challenge file. */
   challenge?: string;

@@ -6,16 +6,10 @@ import {
   showPlaceholder,
   whenReleased,
 } from './early-input.js';
-import { bundleOf, markup, style } from './prerendered.js';
-
-const sheet = new CSSStyleSheet();
-sheet.replaceSync(style);
-
-/** The first screens and the CSS of the playground are a download of their own. */
-const loadScreens = () => import('./playground-screens.js');
+import { figures, sharedStyle } from './figures.js';
 
 /**
- * The WebAssembly modules. The paths are literals so that bundlers can find them.
+ * The WebAssembly modules and their CSS. The paths are literals so that bundlers can find them.
  *
  * A `Mount` is a DOM node in which Yew renders a figure. Destroying one leaks its listeners, so
  * unused ones are kept in `spareMounts` and reused.
@@ -23,29 +17,31 @@ const loadScreens = () => import('./playground-screens.js');
 const bundles = {
   chapter: {
     import: () => import('./chapter.js'),
+    importStyle: () => import('./styles/chapter.js'),
     wasm: new URL('./chapter_bg.wasm', import.meta.url),
     spareMounts: [],
   },
   cluster: {
     import: () => import('./cluster.js'),
+    importStyle: () => import('./styles/cluster.js'),
     wasm: new URL('./cluster_bg.wasm', import.meta.url),
     spareMounts: [],
   },
   outage: {
     import: () => import('./outage.js'),
+    importStyle: () => import('./styles/outage.js'),
     wasm: new URL('./outage_bg.wasm', import.meta.url),
     spareMounts: [],
   },
   'sandbox-quorum': {
     import: () => import('./sandbox-quorum.js'),
+    importStyle: () => import('./styles/sandbox-quorum.js'),
     wasm: new URL('./sandbox-quorum_bg.wasm', import.meta.url),
     spareMounts: [],
   },
   playground: {
-    import: async () => {
-      const [module, { style }] = await Promise.all([import('./playground.js'), loadScreens()]);
-      return { ...module, style };
-    },
+    import: () => import('./playground.js'),
+    importStyle: () => import('./styles/playground.js'),
     downloadEngine: async () => (await import('./engine.js')).downloadEngine(engineUrls),
     wasm: new URL('./playground_bg.wasm', import.meta.url),
     spareMounts: [],
@@ -82,6 +78,18 @@ async function load(bundle) {
   }
 }
 
+/** The style sheet for each text of CSS, which all elements share. */
+const sheets = new Map();
+
+function sheetOf(style) {
+  if (!sheets.has(style)) {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(style);
+    sheets.set(style, sheet);
+  }
+  return sheets.get(style);
+}
+
 /** Loads a figure when it approaches the viewport. */
 const viewportObserver = new IntersectionObserver(
   entries => entries.filter(entry => entry.isIntersecting).forEach(entry => entry.target.start()),
@@ -112,7 +120,6 @@ class TsunaguDemo extends HTMLElement {
 
   constructor() {
     super();
-    this.#root.adoptedStyleSheets = [sheet];
     // Documentation sites bind single keys to page navigation, so keep those keys in the figure.
     this.#root.addEventListener('keydown', event => {
       const isHostKey =
@@ -125,8 +132,8 @@ class TsunaguDemo extends HTMLElement {
     if (this.#mount) return; // the element was only moved
     this.#link = location.hash.slice(1);
     addEventListener('hashchange', this.#onHashChange);
-    if (!this.#root.querySelector('.prerendered')) this.#showPrerendered();
-    this.#updateRecording();
+    if (this.#root.querySelector('.prerendered')) this.#updateRecording();
+    else this.#showInitialState();
     viewportObserver.observe(this);
     // This waits for the host's router, and keeps a position that the reader or the browser has set.
     if (figureOf(this.#link)) requestAnimationFrame(() => scrollY === 0 && showLinked());
@@ -149,7 +156,8 @@ class TsunaguDemo extends HTMLElement {
       if (!this.isConnected) return;
       if (oldValue === null) return this.#updateRecording();
       const isSameFigure = ['lang', 'controls'].includes(name);
-      this.#showPrerendered(isSameFigure ? this.#takeInput() : []);
+      if (isSameFigure) this.#loadPrerendered();
+      else this.#showInitialState();
       viewportObserver.observe(this); // the previous download may have failed
     } else if (this.#bundle === this.#mountedBundle) {
       // A host may write the state of each step back, which must not restart the figure.
@@ -157,7 +165,7 @@ class TsunaguDemo extends HTMLElement {
     } else {
       // The new figure is in another bundle, so start over as a newly connected element.
       this.#unmount();
-      this.#showPrerendered();
+      this.#root.replaceChildren();
       this.connectedCallback();
     }
   }
@@ -166,16 +174,20 @@ class TsunaguDemo extends HTMLElement {
   async start() {
     viewportObserver.unobserve(this);
     const bundle = this.#bundle;
-    let module;
+    let module, style;
     try {
-      [module] = await Promise.all([load(bundle), bundle.downloadEngine?.()]);
+      [module, { style }] = await Promise.all([
+        load(bundle),
+        bundle.importStyle(),
+        bundle.downloadEngine?.(),
+      ]);
     } catch (error) {
       return this.fail('loadFailed', error.message, () => this.start());
     }
     if (!this.isConnected || this.#mount) return;
     if (bundle !== this.#bundle) return this.start(); // an attribute changed during the download
 
-    if (module.style) this.#adopt(module.style);
+    this.#adopt(style);
     this.#mountedBundle = bundle;
     this.#mount = bundle.spareMounts.pop() ?? new module.Mount(document.createElement('div'));
     // Page translators replace text nodes that Yew still references.
@@ -183,10 +195,9 @@ class TsunaguDemo extends HTMLElement {
     this.#showFigure();
   }
 
-  #adopt(style) {
-    const own = new CSSStyleSheet();
-    own.replaceSync(style);
-    this.#root.adoptedStyleSheets = [sheet, own];
+  /** Applies the CSS that all figures share, followed by that of a bundle, if it is given. */
+  #adopt(...bundleStyle) {
+    this.#root.adoptedStyleSheets = [sharedStyle, ...bundleStyle].map(sheetOf);
   }
 
   /** Replaces the prerendered markup. Doing so before Yew has finished would shift the layout. */
@@ -229,11 +240,16 @@ class TsunaguDemo extends HTMLElement {
     this.#mount = undefined;
   }
 
-  /** The bundle that contains the figure. A permalink overrides the `lesson` attribute. */
+  /** The entry of `figures` to show, if there is one. A permalink overrides the `lesson` attribute. */
+  get #figure() {
+    const { lesson, state } = this.#attributes;
+    if (lesson === 'playground') return figures.get(lesson);
+    return figures.get(figureOf(state)) ?? figures.get(lesson);
+  }
+
+  /** The bundle that contains the figure. The chapter's bundle reports an unknown figure. */
   get #bundle() {
-    const { lesson: figure, state } = this.#attributes;
-    if ([figure, figureOf(state)].includes('playground')) return bundles.playground;
-    return bundles[bundleOf.get(figureOf(state)) ?? bundleOf.get(figure) ?? 'chapter'];
+    return bundles[this.#figure?.bundle ?? 'chapter'];
   }
 
   get #attributes() {
@@ -251,24 +267,33 @@ class TsunaguDemo extends HTMLElement {
     };
   }
 
-  /** Shows the prerendered initial state, or the element's children if the figure is unknown. */
-  #showPrerendered(earlierInput) {
-    const { lesson: figure, lang } = this.#attributes;
-    this.#root.innerHTML = markup[`${figure}.${lang}`] ?? '<slot></slot>';
+  /** Shows the element's children, until the prerendered markup of its figure has loaded. */
+  #showInitialState() {
+    this.#adopt();
+    this.#root.innerHTML = '<slot></slot>';
     this.#takeInput(); // it was meant for the previous markup
-    this.#updateRecording(earlierInput);
-    // If this download fails, so does that of `start`, which reports it.
-    if (figure === 'playground') this.#showPlayground().catch(() => {});
+    this.#loadPrerendered();
   }
 
-  async #showPlayground() {
-    const { screen, style } = await loadScreens();
-    if (this.#bundle !== bundles.playground) return;
+  /** Replaces the children or the prerendered markup with the markup for the current attributes. */
+  async #loadPrerendered() {
+    const figure = this.#figure;
+    if (!figure) return;
+    let markup, style;
+    try {
+      [{ markup }, { style }] = await Promise.all([
+        figure.importMarkup(),
+        this.#bundle.importStyle(),
+      ]);
+    } catch {
+      return; // `start` needs no markup, and reports its own failed downloads
+    }
+    const outdated = this.#root.querySelector('slot, .prerendered');
+    if (!outdated || figure !== this.#figure) return;
+    const input = this.#takeInput();
     this.#adopt(style);
-    const slot = this.#root.querySelector('slot');
-    if (!slot) return;
-    slot.outerHTML = screen(this.#attributes);
-    this.#updateRecording(this.#takeInput());
+    outdated.outerHTML = markup(this.#attributes);
+    this.#updateRecording(input);
   }
 
   #showFigure() {

@@ -1,6 +1,6 @@
-// Types of the Vue component. See docs/embedding.md.
+// The type of each Vue component, such as `tsunagu-embed/vue/volumes`. See docs/embedding.md.
 import type { DefineComponent } from 'vue';
 import type { TsunaguAttributes } from './tsunagu.js';
 
-declare const Tsunagu: DefineComponent<TsunaguAttributes>;
-export default Tsunagu;
+declare const Figure: DefineComponent<Omit<TsunaguAttributes, 'lesson'>>;
+export default Figure;

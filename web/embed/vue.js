@@ -1,41 +1,51 @@
-// <Tsunagu lesson="volumes" lang="ja" /> for Vue and VitePress. See docs/embedding.md.
-import { defineComponent, h, onMounted, onServerPrefetch, ref } from 'vue';
-import { markup, style } from './prerendered.js';
+// Defines the Vue components in `vue/`, one for each figure. See docs/embedding.md.
+//
+// A component shares no module with `tsunagu.js`. Vite would put a shared module into the script of
+// the host's page, and `tsunagu.js` would import it from there. VitePress has two versions of that
+// script, so the reader would download both.
+import { defineComponent, h, onMounted } from 'vue';
 
-/** Returns a declarative shadow root that contains the prerendered figure. */
-const shadowTemplate = ({ lesson: figure, lang }, fallback = '<slot></slot>') =>
-  `<template shadowrootmode="open"><style>${style}</style>${markup[`${figure}.${lang}`] ?? fallback}</template>`;
+/**
+ * Returns the component of one figure. It renders a <tsunagu-demo> element that shows the figure's
+ * initial state before any other file has loaded.
+ *
+ * `name` is the name of the figure, and `style` is its CSS. `markup` takes the component's props,
+ * and returns the HTML of the initial state.
+ */
+export function defineFigure({ name, style, markup }) {
+  return defineComponent({
+    props: {
+      lang: { type: String, default: 'ja' },
+      theme: String,
+      state: String,
+      controls: String,
+      challenge: String,
+      scenario: String,
+    },
+    setup(props) {
+      const shadowHtml = () => {
+        const html = markup({
+          lang: /^en\b/i.test(props.lang) ? 'en' : 'ja',
+          state: props.state,
+          challenge: props.challenge ?? props.scenario,
+        });
+        return `<style>${style}</style>${html}`;
+      };
 
-export default defineComponent({
-  props: {
-    lesson: { type: String, default: 'volumes' }, // the name of a figure
-    lang: { type: String, default: 'ja' },
-    theme: String,
-    state: String,
-    controls: String,
-    challenge: String,
-    scenario: String,
-  },
-  setup(props) {
-    const demo = ref();
-    onMounted(() => {
-      // Server-rendered HTML already contains the figure, but a page rendered by client-side
-      // navigation does not.
-      if (!demo.value.shadowRoot) demo.value.setHTMLUnsafe?.(shadowTemplate(props));
-      import('./tsunagu.js');
-    });
-    let playground;
-    onServerPrefetch(async () => {
-      if (props.lesson !== 'playground') return;
-      const { screen, style } = await import('./playground-screens.js');
-      playground = `<style>${style}</style>${screen({ ...props, challenge: props.challenge ?? props.scenario })}`;
-    });
-    const isServer = typeof document === 'undefined';
-    return () =>
-      h('tsunagu-demo', {
-        ref: demo,
-        ...props,
-        innerHTML: isServer ? shadowTemplate(props, playground) : undefined,
-      });
-  },
-});
+      // On the server, the initial state goes into the HTML as a declarative shadow root.
+      if (typeof document === 'undefined') {
+        const innerHTML = `<template shadowrootmode="open">${shadowHtml()}</template>`;
+        return () => h('tsunagu-demo', { lesson: name, ...props, innerHTML });
+      }
+
+      // After client-side navigation there is no such HTML, so the element is filled before Vue
+      // inserts it into the page.
+      const onVnodeBeforeMount = ({ el }) => {
+        const root = el.shadowRoot ?? el.attachShadow({ mode: 'open' });
+        if (!root.hasChildNodes()) root.innerHTML = shadowHtml();
+      };
+      onMounted(() => import('./tsunagu.js'));
+      return () => h('tsunagu-demo', { lesson: name, ...props, onVnodeBeforeMount });
+    },
+  });
+}

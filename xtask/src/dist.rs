@@ -18,7 +18,7 @@ Builds all parts, or the named ones, into dist/release/ and lists them in SHA256
 Parts:
   cli   The CLI for this machine's platform, with completions and man pages
   krew  A krew manifest for the CLI archives that are in dist/release/
-  npm   The custom element and the Vue component
+  npm   The custom element and the Vue components
   site  The static site
 
 --base-url is where the archives will be hosted. Without it, the krew manifest has only their file

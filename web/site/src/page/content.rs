@@ -249,8 +249,8 @@ fn playground_section(
 fn embedding_section(repository_url: Option<&str>, lang: Lang) -> Html {
     let guide_url = repository_url.map(|url| format!("{url}/blob/HEAD/docs/embedding.md"));
     let recipe = format!(
-        "<script setup>\nimport Tsunagu from 'tsunagu-embed/vue'\n</script>\n\n\
-         <Tsunagu lesson=\"volumes\" lang=\"{}\" />",
+        "<script setup>\nimport VolumesDemo from 'tsunagu-embed/vue/volumes'\n</script>\n\n\
+         <VolumesDemo lang=\"{}\" />",
         lang.tag()
     );
     html! {
