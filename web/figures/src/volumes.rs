@@ -130,6 +130,7 @@ impl State for Session {
             ],
             body: html! {
                 <>
+                    { Picture { session: self, context }.render() }
                     if scene == Scene::Full {
                         <SettingsPanel
                             {lang}
@@ -138,7 +139,6 @@ impl State for Session {
                             onclick={&context.on_click}
                         />
                     }
-                    { Picture { session: self, context }.render() }
                 </>
             },
             verdict: verdicts(self, lang),
