@@ -7,7 +7,16 @@ import {
   openFigure,
   problemsWhileFollowingHints,
 } from './figures.mjs';
-import { demo, distribute, host, sample, test, volumesFigure } from './harness.mjs';
+import {
+  demo,
+  distribute,
+  host,
+  openSlowly,
+  ready,
+  sample,
+  test,
+  volumesFigure,
+} from './harness.mjs';
 import { runActions } from './actions.mjs';
 
 const midway = 'attach node-a, mount node-a, mount node-a, attach node-b';
@@ -52,6 +61,35 @@ for (const lang of ['ja', 'en']) {
     },
   );
 }
+
+test(
+  `volumes: controls="chapter" offers the book's two access modes, also before it has loaded`,
+  {},
+  async ({ page }) => {
+    const url = host('chapter.html', demo('controls="chapter"'));
+    const release = await openSlowly(page, url, /\.wasm/);
+    const offered = () =>
+      page
+        .locator('[data-control="mode"] input:visible')
+        .evaluateAll(inputs => inputs.map(input => input.dataset.value));
+    await page.locator('.prerendered').waitFor();
+    assert.deepEqual(await offered(), ['ReadWriteOnce', 'ReadWriteMany']);
+    release();
+    await ready(page);
+    assert.deepEqual(await offered(), ['ReadWriteOnce', 'ReadWriteMany']);
+  },
+);
+
+test(
+  "the front page's list of challenges has no blank rows",
+  { url: '/page/ja/', viewport: { width: 1280, height: 800 } },
+  async ({ page }) => {
+    const height = async () => (await page.locator('.challenges > ol').boundingBox()).height;
+    const heightWithMarks = await height();
+    await page.locator('.solved').evaluateAll(marks => marks.forEach(mark => mark.remove()));
+    assert.equal(heightWithMarks, await height());
+  },
+);
 
 test(
   'volumes: three pods fit on a node in the column of a 320 px book',

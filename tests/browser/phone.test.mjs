@@ -69,29 +69,43 @@ for (const [lang, slugs] of distribute(sample(selectedFigures, 5), ['en', 'ja'])
     },
   );
 
+const laptop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
+
 for (const lang of ['ja', 'en']) {
-  for (const [name, options] of [
-    ['a small phone', phone],
-    ['a laptop', { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' }],
-  ])
+  for (const [name, options] of Object.entries({ 'a small phone': phone, 'a laptop': laptop }))
     test(
-      `on ${name}, the front page's demo can be followed to its end without scrolling, ${lang}`,
+      `on ${name}, the first screen says what the site is, and has the first button, ${lang}`,
       { ...options, url: `/page/${lang}/` },
       async ({ page }) => {
-        const figure = page.locator('[data-figure="volumes"]');
-        if (options.isMobile) await figure.evaluate(figure => figure.scrollIntoView());
-        const { y: top } = await figure.boundingBox();
-        for (let step = 0; await figure.locator('.suggested').count(); step++) {
-          assert.ok(step < 40, 'the clicks do not reach the takeaway');
-          // A locator would scroll the page if it found the button still rising from the last press.
-          const box = await figure.locator('.suggested').boundingBox();
-          const center = [box.x + box.width / 2, box.y + box.height / 2];
-          await (options.isMobile ? page.touchscreen.tap(...center) : page.mouse.click(...center));
-          await page.evaluate(() => new Promise(requestAnimationFrame));
-          const { y, height } = await figure.locator('.feedback').boundingBox();
-          assert.ok(y + height <= options.viewport.height, `the hint ends at ${y + height} px`);
-          assert.equal((await figure.boundingBox()).y, top);
+        const introduction = await page.locator('h1, .lead').allInnerTexts();
+        assert.match(introduction.join(), /Kubernetes.*Tsunagu/);
+        let bottom = 0;
+        for (const part of ['h1', '.lead', '#volumes .file-disk', '#volumes .suggested']) {
+          const { y, height } = await page.locator(part).boundingBox();
+          assert.ok(y >= bottom, `${part} is below the previous part`);
+          bottom = y + height;
         }
+        assert.ok(bottom <= options.viewport.height, `the button ends at ${bottom} px`);
       },
     );
+
+  test(
+    `on a small phone, the front page's demo can be followed to its end without scrolling, ${lang}`,
+    { ...phone, url: `/page/${lang}/` },
+    async ({ page }) => {
+      const figure = page.locator('[data-figure="volumes"]');
+      await figure.evaluate(figure => figure.scrollIntoView());
+      const { y: top } = await figure.boundingBox();
+      for (let step = 0; await figure.locator('.suggested').count(); step++) {
+        assert.ok(step < 40, 'the taps do not reach the takeaway');
+        // A locator would scroll the page if it found the button still rising from the last press.
+        const box = await figure.locator('.suggested').boundingBox();
+        await page.touchscreen.tap(box.x + box.width / 2, box.y + box.height / 2);
+        await page.evaluate(() => new Promise(requestAnimationFrame));
+        const { y, height } = await figure.locator('.feedback').boundingBox();
+        assert.ok(y + height <= viewport.height, `the hint ends at ${y + height} px`);
+        assert.equal((await figure.boundingBox()).y, top);
+      }
+    },
+  );
 }

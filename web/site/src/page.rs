@@ -114,7 +114,10 @@ impl<'a> Page<'a> {
     /// Returns the title and the description.
     fn summary(self, lang: Lang) -> (&'a str, &'a str) {
         match self {
-            Page::Front => (SiteText::FrontTitle.text(lang), SiteText::Lead.text(lang)),
+            Page::Front => (
+                SiteText::FrontTitle.text(lang),
+                SiteText::FrontDescription.text(lang),
+            ),
             Page::Lesson(index) => (
                 LESSONS[index].title(lang),
                 LESSONS[index].question.text(lang),

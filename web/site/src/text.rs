@@ -7,10 +7,12 @@ texts! {
     /// introduces each lesson.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum SiteText {
-        FrontTitle: "動かして学ぶ Kubernetes のボリューム", "Interactive lessons on Kubernetes volumes";
-        Lead:
-            "Tsunagu は、ストレージの仕組みと壊れ方をブラウザで試せるシミュレーターだ。",
-            "Tsunagu simulates a cluster in your browser, so you can see how its storage works and fails.";
+        // Without the no-break space, a phone would start the second line with a particle.
+        FrontTitle: "動かして学ぶ Kubernetes\u{a0}のボリューム", "Interactive lessons on Kubernetes volumes";
+        FrontDescription:
+            "Kubernetes のボリュームの仕組みと壊れ方を、シミュレーターで動かして学ぶ。",
+            "A short course on how Kubernetes volumes work and fail, with a simulator in every lesson.";
+        Lead: "Tsunagu は、仕組みと壊れ方を試せるシミュレーター。", "Tsunagu simulates how storage works and fails.";
         Start: "最初のレッスンから始める", "Start with lesson 1";
         BetLead:
             "午前 3 時、2 つのクラスターで Pod が止まった。コマンド 1 つで別のノードへ移せる。",

@@ -165,7 +165,7 @@ pub(super) fn not_found(root: &str) -> Html {
     html! {
         <div class="page">
             <header class="banner"><Brand href={root.to_owned()} /></header>
-            <main>{ for Lang::ALL.map(section) }</main>
+            <main class="not-found">{ for Lang::ALL.map(section) }</main>
         </div>
     }
 }
@@ -219,7 +219,10 @@ fn challenge_of<'a>(lesson: &Lesson, challenges: &'a [Listing]) -> Option<&'a Li
 
 /// Renders a mark that `start.js` shows once the reader has solved a challenge.
 fn solved_mark(name: &str, lang: Lang) -> Html {
-    html! { <em class="solved" data-challenge={name.to_owned()}>{ "✓ " }{ SiteText::Solved.text(lang) }</em> }
+    let label = SiteText::Solved.text(lang);
+    html! {
+        <span class="solved" role="img" aria-label={label} title={label} data-challenge={name.to_owned()}>{ "✓" }</span>
+    }
 }
 
 fn playground_section(
