@@ -26,7 +26,7 @@ async function requestedFiles(page, figure) {
   mounts.unshift({ at: '/chapter/', from: directory });
   const { url, requests } = site();
   requests.length = 0;
-  await page.goto(`${url}/chapter/index.html`);
+  await page.goto(`${url}/chapter/page.html`);
   if (figure) await ready(page);
   await page.waitForLoadState('networkidle');
   const paths = new Set(requests.filter(path => path.startsWith('/chapter/')));

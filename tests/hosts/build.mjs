@@ -38,14 +38,16 @@ export function build(host) {
 }
 
 /**
- * Builds a VitePress site whose only page is `markdown`, to be served at `/chapter/`. The embed is
- * installed as the npm package. Returns the output directory, which the next call overwrites.
+ * Builds a VitePress site whose only page is `markdown`, to be served at `/chapter/page.html`. The
+ * embed is installed as the npm package. Returns the output directory, which the next call
+ * overwrites.
  */
 export function buildChapter(markdown) {
-  const root = resolvePath('../../target/hosts/chapter');
+  // The sources must be below `tests`, whose `node_modules` has Vue.
+  const root = resolvePath('chapter');
+  const outDir = resolvePath('../../target/hosts/chapter');
   installEmbed(`${root}/node_modules/tsunagu-embed`);
-  writeFileSync(`${root}/package.json`, '{ "type": "module" }');
-  writeFileSync(`${root}/index.md`, markdown);
-  run([vitepress, 'build', root, '--base', '/chapter/']);
-  return `${root}/.vitepress/dist`;
+  writeFileSync(`${root}/page.md`, markdown);
+  run([vitepress, 'build', root, '--base', '/chapter/', '--outDir', outDir]);
+  return outDir;
 }
