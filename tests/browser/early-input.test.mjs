@@ -6,6 +6,7 @@ import { figures as embeddedFigures } from '../../dist/embed/figures.js';
 import { lessons, press } from './figures.mjs';
 import {
   delayRequests,
+  demo,
   failingOnce,
   host,
   loadingLabel,
@@ -183,16 +184,31 @@ test(
     const release = await openSlowly(page, url, WASM);
     await page.waitForLoadState('domcontentloaded');
     await useControls();
-    await page.locator('tsunagu-demo').evaluate(demo => (demo.lang = 'ja'));
+    await page.locator('tsunagu-demo').evaluate(element => (element.lang = 'ja'));
+    await page.locator('.prerendered .figure-container[lang="ja"]').waitFor();
     release();
     await page.locator(`[data-permalink="${expected}"]`).waitFor();
   },
 );
 
+test('late markup does not replace that of a figure chosen meanwhile', {}, async ({ page }) => {
+  const releaseMarkup = await delayRequests(page, /prerendered\/volumes/);
+  const release = await openSlowly(page, host('bare.html', demo()), WASM);
+  await page.waitForLoadState('domcontentloaded');
+  await page.locator('tsunagu-demo').evaluate(element => element.setAttribute('lesson', 'quorum'));
+  await page.locator('.prerendered [data-figure="quorum"]').waitFor();
+  releaseMarkup();
+  await page.evaluate(() => import('/tsunagu/prerendered/volumes.js').then(() => {}));
+  assert.equal(await page.locator('[data-figure]').getAttribute('data-figure'), 'quorum');
+  release();
+  await ready(page);
+});
+
 test('no figure opens with a kind of control that is not recorded', {}, async ({ page }) => {
   const figures = [...embeddedFigures.values()].filter(({ bundle }) => bundle !== 'playground');
   const modules = await Promise.all(figures.map(figure => figure.importMarkup()));
   await page.setContent(modules.map(({ markup }) => markup({ lang: 'en' })).join(''));
+  assert.equal(await page.locator('.prerendered').count(), figures.length);
   const others = 'input:not([type="radio"], [type="range"]), select, textarea';
   assert.equal(await page.locator(others).count(), 0);
 });

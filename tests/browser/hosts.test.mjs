@@ -184,7 +184,7 @@ test(
   async ({ page }) => {
     await page.goto(`${site().url}/book/parts/next`);
     await ready(page);
-    // The element is defined by now. Without its scripts, only the component can draw the figure.
+    // While the bundle's CSS and module are held back, only the Vue component can draw the figure.
     const release = await delayRequests(page, /\/chapter[._]/);
     await page.locator('main').getByRole('link', { name: '前の章' }).click();
     const following = page.getByText('別のノードへのアタッチは拒否される');

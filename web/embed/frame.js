@@ -10,8 +10,7 @@ document.body.style.fontFamily = 'system-ui, sans-serif';
 document.body.append(demo);
 
 new ResizeObserver(() => {
-  parent.postMessage(
-    { source: 'tsunagu', height: Math.ceil(demo.getBoundingClientRect().height) },
-    '*',
-  );
+  const height = Math.ceil(demo.getBoundingClientRect().height);
+  // The element is empty until its markup has loaded, and the frame must not collapse meanwhile.
+  if (height > 0) parent.postMessage({ source: 'tsunagu', height }, '*');
 }).observe(demo);

@@ -133,7 +133,7 @@ class TsunaguDemo extends HTMLElement {
     this.#link = location.hash.slice(1);
     addEventListener('hashchange', this.#onHashChange);
     if (this.#root.querySelector('.prerendered')) this.#updateRecording();
-    else this.#showInitialState();
+    else this.#reset();
     viewportObserver.observe(this);
     // This waits for the host's router, and keeps a position that the reader or the browser has set.
     if (figureOf(this.#link)) requestAnimationFrame(() => scrollY === 0 && showLinked());
@@ -154,10 +154,10 @@ class TsunaguDemo extends HTMLElement {
     if (oldValue === newValue) return;
     if (!this.#mount) {
       if (!this.isConnected) return;
+      // Upgrading an element reports each of its attributes as added, and must keep its markup.
       if (oldValue === null) return this.#updateRecording();
-      const isSameFigure = ['lang', 'controls'].includes(name);
-      if (isSameFigure) this.#loadPrerendered();
-      else this.#showInitialState();
+      if (name === 'lang') this.#loadPrerendered();
+      else if (name !== 'controls') this.#reset();
       viewportObserver.observe(this); // the previous download may have failed
     } else if (this.#bundle === this.#mountedBundle) {
       // A host may write the state of each step back, which must not restart the figure.
@@ -187,7 +187,7 @@ class TsunaguDemo extends HTMLElement {
     if (!this.isConnected || this.#mount) return;
     if (bundle !== this.#bundle) return this.start(); // an attribute changed during the download
 
-    this.#adopt(style);
+    this.#adopt(sharedStyle, style);
     this.#mountedBundle = bundle;
     this.#mount = bundle.spareMounts.pop() ?? new module.Mount(document.createElement('div'));
     // Page translators replace text nodes that Yew still references.
@@ -195,9 +195,9 @@ class TsunaguDemo extends HTMLElement {
     this.#showFigure();
   }
 
-  /** Applies the CSS that all figures share, followed by that of a bundle, if it is given. */
-  #adopt(...bundleStyle) {
-    this.#root.adoptedStyleSheets = [sharedStyle, ...bundleStyle].map(sheetOf);
+  /** Makes these texts of CSS the style sheets of the shadow root. */
+  #adopt(...styles) {
+    this.#root.adoptedStyleSheets = styles.map(sheetOf);
   }
 
   /** Replaces the prerendered markup. Doing so before Yew has finished would shift the layout. */
@@ -268,8 +268,8 @@ class TsunaguDemo extends HTMLElement {
   }
 
   /** Shows the element's children, until the prerendered markup of its figure has loaded. */
-  #showInitialState() {
-    this.#adopt();
+  #reset() {
+    this.#adopt(sharedStyle);
     this.#root.innerHTML = '<slot></slot>';
     this.#takeInput(); // it was meant for the previous markup
     this.#loadPrerendered();
@@ -291,7 +291,7 @@ class TsunaguDemo extends HTMLElement {
     const outdated = this.#root.querySelector('slot, .prerendered');
     if (!outdated || figure !== this.#figure) return;
     const input = this.#takeInput();
-    this.#adopt(style);
+    this.#adopt(sharedStyle, style);
     outdated.outerHTML = markup(this.#attributes);
     this.#updateRecording(input);
   }

@@ -1,16 +1,16 @@
 // Defines the Vue components in `vue/`, one for each figure. See docs/embedding.md.
 //
 // A component shares no module with `tsunagu.js`. Vite would put a shared module into the script of
-// the host's page, and `tsunagu.js` would import it from there. VitePress has two versions of that
-// script, so the reader would download both.
+// the host's page, and `tsunagu.js` would import it from there. On a first visit, VitePress loads a
+// reduced version of that script, `PAGE.lean.js`, so the reader would download both versions.
 import { defineComponent, h, onMounted } from 'vue';
 
 /**
  * Returns the component of one figure. It renders a <tsunagu-demo> element that shows the figure's
  * initial state before any other file has loaded.
  *
- * `name` is the name of the figure, and `style` is its CSS. `markup` takes the component's props,
- * and returns the HTML of the initial state.
+ * `name` is the name of the figure, and `style` is its CSS. `markup` takes an object with `lang`,
+ * `state` and `challenge`, and returns the HTML of the initial state.
  */
 export function defineFigure({ name, style, markup }) {
   return defineComponent({
