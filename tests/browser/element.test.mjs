@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { figures } from '../../dist/embed/figures.js';
 import { maxHeights } from './figures.mjs';
-import { demo, host, ready, test, volumesFigure } from './harness.mjs';
+import { demo, host, openSlowly, ready, test, volumesFigure } from './harness.mjs';
 
 const oneElement = { url: '/one.html' };
 const twoElements = { url: '/two.html' };
@@ -176,6 +176,27 @@ test(
     );
   },
 );
+
+test('a permalink scrolls to its figure before any markup has arrived', {}, async ({ page }) => {
+  const elements = ['rollout', 'quorum', 'outage', 'volumes'].map(
+    figure => `<tsunagu-demo lesson="${figure}"></tsunagu-demo>`,
+  );
+  const url = `${host('four.html', elements.join(''))}#v1.volumes.AAAAAAA.c5371c`;
+  await openSlowly(page, url, /prerendered\/|\.wasm/);
+  await page.waitForFunction(() => scrollY > 0);
+  const { y, height } = await page.locator('[lesson="volumes"]').boundingBox();
+  assert.ok(y >= 0 && y + height <= page.viewportSize().height, `the figure is at ${y} px`);
+});
+
+test('a figure that is chosen just after connecting gets its markup', {}, async ({ page }) => {
+  await openSlowly(page, host('empty.html', ''), /\.wasm/);
+  await page.waitForLoadState('domcontentloaded');
+  await page.evaluate(() => {
+    const element = document.body.appendChild(document.createElement('tsunagu-demo'));
+    element.setAttribute('lesson', 'quorum');
+  });
+  await page.locator('.prerendered [data-figure="quorum"]').waitFor();
+});
 
 test(
   'does not modify the URL, title, storage or DOM of the host page',

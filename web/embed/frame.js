@@ -10,7 +10,8 @@ document.body.style.fontFamily = 'system-ui, sans-serif';
 document.body.append(demo);
 
 new ResizeObserver(() => {
-  const height = Math.ceil(demo.getBoundingClientRect().height);
-  // The element is empty until its markup has loaded, and the frame must not collapse meanwhile.
-  if (height > 0) parent.postMessage({ source: 'tsunagu', height }, '*');
+  parent.postMessage(
+    { source: 'tsunagu', height: Math.ceil(demo.getBoundingClientRect().height) },
+    '*',
+  );
 }).observe(demo);

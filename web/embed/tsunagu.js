@@ -289,7 +289,8 @@ class TsunaguDemo extends HTMLElement {
       return; // `start` needs no markup, and reports its own failed downloads
     }
     const outdated = this.#root.querySelector('slot, .prerendered');
-    if (!outdated || figure !== this.#figure) return;
+    if (!outdated) return;
+    if (figure !== this.#figure) return this.#loadPrerendered(); // it changed during the download
     const input = this.#takeInput();
     this.#adopt(sharedStyle, style);
     outdated.outerHTML = markup(this.#attributes);
