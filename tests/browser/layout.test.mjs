@@ -81,6 +81,19 @@ test(
 );
 
 test(
+  'volumes: a Japanese setting does not break in mid-word in the column of a 320 px book',
+  { url: '/one.html', viewport: { width: 272, height: 900 } },
+  async ({ page }) => {
+    const lineCount = await page.getByText('区画なし').evaluate(label => {
+      const range = document.createRange();
+      range.selectNode(document.createTreeWalker(label, NodeFilter.SHOW_TEXT).nextNode());
+      return range.getClientRects().length;
+    });
+    assert.equal(lineCount, 1);
+  },
+);
+
+test(
   "the front page's list of challenges has no blank rows",
   { url: '/page/ja/', viewport: { width: 1280, height: 800 } },
   async ({ page }) => {
