@@ -47,6 +47,7 @@ export function buildChapter(markdown) {
   const root = resolvePath('chapter');
   const outDir = resolvePath('../../target/hosts/chapter');
   installEmbed(`${root}/node_modules/tsunagu-embed`);
+  // VitePress would prefetch a second script of `index.md`, for the link in its navigation bar.
   writeFileSync(`${root}/page.md`, markdown);
   run([vitepress, 'build', root, '--base', '/chapter/', '--outDir', outDir]);
   return outDir;
