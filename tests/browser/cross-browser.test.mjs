@@ -10,7 +10,7 @@ import {
   phone,
   url as playground,
 } from './playground.mjs';
-import { host, mounts } from './setup.mjs';
+import { demo, host, mounts } from './setup.mjs';
 import { Key, test } from './webdriver.mjs';
 
 const LAST_OUTPUT = `${SETTLED} .output > :last-child > pre`;
@@ -249,6 +249,17 @@ for (const file of ['playground.js', 'engine-worker_bg.wasm'])
     await tab.click('.load-failed button');
     await tab.waitFor('[data-outcome="lost"]');
   });
+
+test('an embedded figure shows its markup although its WebAssembly fails to load', async tab => {
+  mounts.unshift({ at: '/tsunagu/chapter_bg.wasm', from: {} });
+  try {
+    await tab.open(host('figure.html', demo()));
+    await tab.waitFor('.prerendered [data-figure="volumes"]');
+    await tab.waitFor('.notice button');
+  } finally {
+    mounts.shift();
+  }
+});
 
 test('an embedded playground stops an endless command, and expands', async tab => {
   await tab.open(

@@ -293,7 +293,8 @@ class TsunaguDemo extends HTMLElement {
     if (figure !== this.#figure) return this.#loadPrerendered(); // it changed during the download
     const input = this.#takeInput();
     this.#adopt(sharedStyle, style);
-    outdated.outerHTML = markup(this.#attributes);
+    // WebKit refuses to set the `outerHTML` of a shadow root's child.
+    outdated.replaceWith(new Range().createContextualFragment(markup(this.#attributes)));
     this.#updateRecording(input);
   }
 
