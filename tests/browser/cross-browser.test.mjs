@@ -1,6 +1,12 @@
 // What a reader does, in Firefox and in WebKit. `hosts.test.mjs` has the same for VitePress.
 import assert from 'node:assert/strict';
-import { layoutProblems, lessons, maxHeights, problemsWhileFollowingHints } from './figures.mjs';
+import {
+  layoutProblems,
+  lessons,
+  linesOf,
+  maxHeights,
+  problemsWhileFollowingHints,
+} from './figures.mjs';
 import { ENDLESS, challenge } from './hostile.mjs';
 import {
   SETTLED,
@@ -98,20 +104,6 @@ test("the chapter's demo shares a volume on one node only, and its link opens", 
   await tab.back();
   await expectRefusal();
 });
-
-/** Runs in the page. Returns the lines into which the text of an element wraps. */
-function linesOf(element) {
-  const lines = new Map();
-  const range = new Range();
-  for (const node of element.childNodes)
-    for (const [index, character] of [...node.textContent].entries()) {
-      range.setStart(node, index);
-      range.setEnd(node, index + 1);
-      const { bottom } = range.getBoundingClientRect();
-      lines.set(bottom, (lines.get(bottom) ?? '') + character);
-    }
-  return [...lines.values()];
-}
 
 test("on a phone, a button of the chapter's demo wraps between Japanese phrases", async tab => {
   await tab.openInFrame('/page/ja/volumes/', { width: 320, height: 568 });

@@ -239,6 +239,20 @@ export const problemsWhileFollowingHints = async () => {
   return [...problems];
 };
 
+/** Runs in the page. Returns the lines into which the text of an element wraps. */
+export function linesOf(element) {
+  const lines = new Map();
+  const range = new Range();
+  for (const node of element.childNodes)
+    for (const [index, character] of [...node.textContent].entries()) {
+      range.setStart(node, index);
+      range.setEnd(node, index + 1);
+      const { bottom } = range.getBoundingClientRect();
+      lines.set(bottom, (lines.get(bottom) ?? '') + character);
+    }
+  return [...lines.values()];
+}
+
 /** Returns the states of the etcd members in a figure, separated by spaces. */
 export const memberStates = figure =>
   figure

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import {
   layoutProblems,
   lessons,
+  linesOf,
   memberStates,
   openFigure,
   problemsWhileFollowingHints,
@@ -84,12 +85,7 @@ test(
   'volumes: a Japanese setting does not break in mid-word in the column of a 320 px book',
   { url: '/one.html', viewport: { width: 272, height: 900 } },
   async ({ page }) => {
-    const lineCount = await page.getByText('区画なし').evaluate(label => {
-      const range = document.createRange();
-      range.selectNode(document.createTreeWalker(label, NodeFilter.SHOW_TEXT).nextNode());
-      return range.getClientRects().length;
-    });
-    assert.equal(lineCount, 1);
+    assert.deepEqual(await page.getByText('区画なし').evaluate(linesOf), ['区画なし']);
   },
 );
 
