@@ -228,29 +228,33 @@ test('a shared challenge opens, also after a reload, and can be solved', async t
   await tab.waitFor('[data-outcome="solved"]');
 });
 
+/** Runs `steps` while the test server answers requests for `path` with a 404. */
+async function whileMissing(path, steps) {
+  mounts.unshift({ at: path, from: {} });
+  try {
+    await steps();
+  } finally {
+    mounts.shift();
+  }
+}
+
 for (const file of ['playground.js', 'engine-worker_bg.wasm'])
   test(`a click is kept while ${file} fails to load, and is tried again`, async tab => {
-    mounts.unshift({ at: `/page/${file}`, from: {} });
-    try {
+    await whileMissing(`/page/${file}`, async () => {
       await tab.open(playground);
       await tab.waitFor('.load-failed:not([hidden])');
       await tab.click('.headline .button');
-    } finally {
-      mounts.shift();
-    }
+    });
     await tab.click('.load-failed button');
     await tab.waitFor('[data-outcome="lost"]');
   });
 
 test('an embedded figure shows its markup although its WebAssembly fails to load', async tab => {
-  mounts.unshift({ at: '/tsunagu/chapter_bg.wasm', from: {} });
-  try {
+  await whileMissing('/tsunagu/chapter_bg.wasm', async () => {
     await tab.open(host('figure.html', demo()));
     await tab.waitFor('.prerendered [data-figure="volumes"]');
     await tab.waitFor('.notice button');
-  } finally {
-    mounts.shift();
-  }
+  });
 });
 
 test('an embedded playground stops an endless command, and expands', async tab => {
