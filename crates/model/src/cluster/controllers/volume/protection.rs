@@ -57,6 +57,7 @@ impl World {
         self.record_missed_deletion(id);
         if let Some(volume) = volume
             && self.volumes[volume.index()].claim == Some(id)
+            && self.volumes[volume.index()].exists()
         {
             self.volumes[volume.index()].phase = VolumePhase::Released;
             let refs = ObjectRefs::volume(volume);
