@@ -26,7 +26,11 @@ pub enum DriverFamily {
     ZonalDisk,
     /// A disk that attaches to one node anywhere in the cluster.
     NetworkDisk,
-    /// A volume that has to be attached, and so is limited to one node unless it is ReadWriteMany.
+    /// A disk like [`DriverFamily::NetworkDisk`], which a file server exports if it is
+    /// ReadWriteMany.
+    ExportableDisk,
+    /// A file share that has to be attached, and so is limited to one node unless it is
+    /// ReadWriteMany.
     AttachedShare,
     /// A file share, which any number of nodes can mount whatever its access mode.
     FileShare,
@@ -69,13 +73,10 @@ const DRIVERS: &[(DriverFamily, &[&str])] = &[
         ],
     ),
     (
-        DriverFamily::AttachedShare,
-        &[
-            "*cephfs.csi.ceph.com",
-            "csi.vsphere.vmware.com",
-            "driver.longhorn.io",
-        ],
+        DriverFamily::ExportableDisk,
+        &["csi.vsphere.vmware.com", "driver.longhorn.io"],
     ),
+    (DriverFamily::AttachedShare, &["*cephfs.csi.ceph.com"]),
     (
         DriverFamily::FileShare,
         &[
@@ -180,9 +181,13 @@ impl DriverFamily {
                 spans_allowed_topologies: name.as_str() == REGIONAL_DISK,
                 ..DriverFamily::ZonalDisk.driver(name)
             },
-            DriverFamily::AttachedShare => CsiDriver {
+            DriverFamily::ExportableDisk => CsiDriver {
                 multi_node: MultiNodeSupport::Always,
                 ..DriverFamily::NetworkDisk.driver(name)
+            },
+            DriverFamily::AttachedShare => CsiDriver {
+                block_devices: false,
+                ..DriverFamily::ExportableDisk.driver(name)
             },
             DriverFamily::FileShare => CsiDriver::file(name),
             // The host path provisioners of test clusters accept every access mode.

@@ -13,4 +13,4 @@ steps:
   - advance: {by: 5m}
 expect:
   workloads: {app: {ready: 2}}
-  volumes: {pv-1: {attachments: [], writers: 2, damage: concurrent-writers}}
+  volumes: {pv-1: {attachments: [], writers: 2, damage: none}}

@@ -7,12 +7,13 @@ use super::platforms::standard_label;
 use crate::json::JsonExt;
 use crate::objects::selector::{labels_in, requirements};
 use crate::objects::values::quantity;
-use crate::objects::volume::csi_source;
+use crate::objects::volume::{csi_source, is_read_only};
 use crate::objects::{
-    ClaimExt, ClassExt, PodExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt, WorkloadExt, meta,
+    ClaimExt, ClassExt, ContainerExt, PodExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt,
+    WorkloadExt, meta,
 };
 use crate::seeds::hash;
-use crate::store::{Object, Store};
+use crate::store::{Key, Object, Store};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use tsunagu_manifests::drivers::{NO_PROVISIONER, regional_driver};
@@ -38,9 +39,7 @@ pub(super) fn pod(object: &Object, store: &Store) -> PodSpec {
     store.apply_runtime_class(&mut pod["spec"]);
     let mut constraints = PodConstraints::from_json(&pod, &object.key.namespace);
     constraints.scheduling.external_workload = workload(object, store);
-    let claims = object
-        .claims()
-        .map(|(_, key)| Name::new_unchecked(&key.name));
+    let is_read_only = |volume: &Value| volume.at("/persistentVolumeClaim/readOnly") == true;
     PodSpec {
         namespace: Name::new_unchecked(&object.key.namespace),
         node_name: optional_name(pod.node_name().unwrap_or_default()),
@@ -48,8 +47,36 @@ pub(super) fn pod(object: &Object, store: &Store) -> PodSpec {
         unreachable_toleration: unreachable_toleration(&constraints.scheduling),
         termination_grace: Millis::secs(constraints.grace_period_seconds.into()),
         scheduling: Arc::new(constraints.scheduling),
-        ..PodSpec::new(Name::new_unchecked(&object.key.name), claims.collect())
+        read_only: claims_where(object, is_read_only),
+        read_only_mounts: claims_where(object, |volume| !has_writable_mount(object, volume)),
+        ..PodSpec::new(
+            Name::new_unchecked(&object.key.name),
+            claims_where(object, |_| true),
+        )
     }
+}
+
+/// Returns the PVCs of a pod for which a condition holds in each volume that names them.
+fn claims_where(pod: &Object, condition: impl Fn(&Value) -> bool) -> Vec<Name> {
+    let holds = |claim: &Key| {
+        let mut volumes = pod.claims().filter(|(_, other)| other == claim);
+        volumes.all(|(volume, _)| condition(volume))
+    };
+    let claims = pod.claims().map(|(_, claim)| claim).filter(holds);
+    claims
+        .map(|claim| Name::new_unchecked(&claim.name))
+        .collect()
+}
+
+/// Returns whether a container can write to a volume of its pod. An init container that runs to
+/// completion does not count, because the model takes a writer for one until the pod ends.
+fn has_writable_mount(pod: &Object, volume: &Value) -> bool {
+    let sidecars = pod.spec().init_containers().iter();
+    let sidecars = sidecars.filter(|container| container.is_sidecar());
+    sidecars
+        .chain(pod.spec().containers())
+        .flat_map(ContainerExt::volume_uses)
+        .any(|mount| mount["name"] == volume["name"] && mount["readOnly"] != true)
 }
 
 /// The model clones PVCs itself, and takes a restored snapshot for an empty volume.
@@ -88,7 +115,7 @@ pub(super) fn volume(object: &Object) -> VolumeSpec {
         node_affinity: node_affinity(object),
         labels: object.labels(),
         reclaim_policy: reclaim_policy(object.reclaim_policy()),
-        read_only: false,
+        read_only: is_read_only(object.spec()),
     }
 }
 

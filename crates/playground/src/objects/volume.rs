@@ -87,6 +87,19 @@ pub(crate) trait VolumeExt: ResourceExt {
 
 impl VolumeExt for Value {}
 
+/// Returns the mount options in the spec of a PV. One entry can have several, with commas.
+pub(crate) fn mount_options(spec: &Value) -> impl Iterator<Item = &str> {
+    let entries = spec.items("/mountOptions").iter();
+    entries.flat_map(|entry| entry.text("").split(','))
+}
+
+/// Returns whether the spec of a PV, or a volume of a pod, has every node mount it read-only.
+pub(crate) fn is_read_only(spec: &Value) -> bool {
+    mount_options(spec).any(|option| option == "ro")
+        || spec.at("/nfs/readOnly") == true
+        || csi_source(spec).is_some_and(|csi| csi["readOnly"] == true)
+}
+
 /// Returns the CSI source in the spec of a PV, or the one to which Kubernetes migrates its disk.
 pub(crate) fn csi_source(spec: &Value) -> Option<Value> {
     let is_used = |migrated: &&MigratedDisk| spec[migrated.field].is_object();

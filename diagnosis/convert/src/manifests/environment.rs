@@ -28,7 +28,7 @@ const IN_TREE_DISK: &str = "kubernetes.io/rbd";
 const SPARE_NODES: usize = 2;
 
 /// Storage of an unknown kind attaches to one node in any zone, unless it is ReadWriteMany.
-const UNKNOWN_FAMILY: DriverFamily = DriverFamily::AttachedShare;
+const UNKNOWN_FAMILY: DriverFamily = DriverFamily::ExportableDisk;
 
 /// What is assumed about a PVC, PV or StorageClass that the input does not fully describe.
 #[derive(Clone, PartialEq, Eq)]

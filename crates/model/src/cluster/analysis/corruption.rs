@@ -6,11 +6,12 @@ use crate::cluster::api::spec::WorkloadKind;
 use crate::cluster::controllers::kubelet::writers::Damage;
 use crate::cluster::state::world::World;
 use crate::names::Name;
+use crate::volume::AccessMode;
 use alloc::vec::Vec;
 
 impl World {
     /// Returns the PVs that two processes have written to at once since `before`, an earlier state
-    /// of the same simulation, although their access mode or their StatefulSet allows only one.
+    /// of the same simulation, although their storage or their application allows only one.
     ///
     /// A pod on an unreachable node counts as a writer only if the node is simulated as
     /// partitioned, not as powered off.
@@ -38,8 +39,9 @@ impl World {
             .or(reserved.map(|claim| (&claim.namespace, &claim.name)))
     }
 
-    /// Returns `true` if two pods with the same StatefulSet ordinal wrote to the volume at the same
-    /// time. This is unsafe even with ReadWriteMany, because each expects to be the only instance.
+    /// Returns `true` if two pods wrote to the volume at the same time, although each expects to be
+    /// the only writer: they have the same StatefulSet ordinal, or the volume is ReadWriteOncePod.
+    /// This is unsafe even on a file server.
     fn has_duplicate_writer(&self, volume: &Volume) -> bool {
         let identity = |session: &WriteSession| {
             let owner = self.pods[session.pod.index()].owner?;
@@ -47,8 +49,13 @@ impl World {
                 self.workloads[owner.workload.index()].spec.kind == WorkloadKind::StatefulSet;
             is_stateful_set.then_some((owner.workload, owner.ordinal))
         };
+        let is_for_one_pod = volume
+            .spec
+            .access_modes
+            .contains(AccessMode::ReadWriteOncePod);
         let is_duplicate = |a: &WriteSession, b: &WriteSession| {
-            a.pod != b.pod && identity(a).is_some() && identity(a) == identity(b) && a.overlaps(b)
+            let is_same_replica = identity(a).is_some() && identity(a) == identity(b);
+            a.pod != b.pod && (is_same_replica || is_for_one_pod) && a.overlaps(b)
         };
         let writes = &volume.writes;
         writes

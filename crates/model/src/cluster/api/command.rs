@@ -45,7 +45,7 @@ pub enum Command {
     CreateVolume(VolumeSpec),
     /// Creates a PV whose `claimRef` has the UID of a PVC that does not exist.
     CreateReleasedVolume(VolumeSpec),
-    /// Changes the capacity, access modes, StorageClass and labels of a PV.
+    /// Changes the capacity, access modes, StorageClass, labels and `read_only` of a PV.
     UpdateVolume(VolumeId, Box<VolumeSpec>),
     /// Deletes a PV and removes its finalizers. Its backing volume stays, and its PVC becomes Lost.
     ForceDeleteVolume(VolumeId),

@@ -242,7 +242,7 @@ pub enum EventKind {
     Unmounted,
     /// A volume was unstaged after its last pod on the node unmounted it.
     Unstaged,
-    /// Two processes are writing to a volume, although its access mode forbids it.
+    /// Processes on two nodes are writing to a block device that only one node may use.
     ConcurrentWriters,
     /// A volume was detached while a process was writing to it.
     DetachedWhileWriting,

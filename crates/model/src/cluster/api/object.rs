@@ -307,6 +307,8 @@ pub struct WriteSession {
     pub start: Millis,
     /// When the pod stopped writing, or `None` if it is still writing.
     pub end: Option<Millis>,
+    /// Whether the node wrote to a block device itself, and not through a file server.
+    pub on_block_device: bool,
     /// Whether the volume was detached while the pod was writing.
     pub interrupted: bool,
 }

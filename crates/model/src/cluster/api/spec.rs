@@ -56,6 +56,10 @@ pub struct CsiDriver {
     pub name: Name,
     /// The CSIDriver's `attachRequired`. Without attachments, nothing limits a volume to one node.
     pub attach_required: bool,
+    /// Whether its volumes are block devices. If not, they are directories of a file server or of a
+    /// node. A driver with [`MultiNodeSupport::Always`] puts a file server in front of each
+    /// filesystem volume that several nodes may use.
+    pub block_devices: bool,
     /// The node label that determines where the driver's volumes are accessible. `None` means
     /// everywhere.
     pub topology_key: Option<Arc<str>>,
@@ -125,6 +129,7 @@ impl CsiDriver {
         CsiDriver {
             name,
             attach_required: true,
+            block_devices: true,
             topology_key: Some(ZONE.into()),
             spans_allowed_topologies: false,
             multi_node: MultiNodeSupport::Never,
@@ -172,6 +177,7 @@ impl CsiDriver {
     pub fn file(name: Name) -> CsiDriver {
         CsiDriver {
             attach_required: false,
+            block_devices: false,
             topology_key: None,
             multi_node: MultiNodeSupport::Always,
             node_expand: false,
@@ -411,8 +417,11 @@ pub struct PodSpec {
     pub name: Name,
     /// The names of the PVCs that the pod mounts.
     pub claims: Vec<Name>,
-    /// The PVCs that are mounted `readOnly`.
+    /// The PVCs whose entry in `volumes` sets `readOnly`, so that the node mounts them read-only.
     pub read_only: Vec<Name>,
+    /// The PVCs that no container can write to, because each of their `volumeMounts` sets
+    /// `readOnly`. The node may still mount them read-write, and then expands their filesystems.
+    pub read_only_mounts: Vec<Name>,
     /// A `spec.nodeName` set by the user, which bypasses the scheduler.
     pub node_name: Option<Name>,
     /// `nodeSelector`
@@ -460,6 +469,7 @@ impl PodSpec {
             name,
             claims,
             read_only: Vec::new(),
+            read_only_mounts: Vec::new(),
             node_name: None,
             node_selector: Vec::new(),
             one_per_node: false,

@@ -546,14 +546,11 @@ impl World {
                 continue;
             };
             for volume in pod.volumes.clone().unwrap_or_default() {
-                if !self.is_read_only(id, volume) {
-                    let interrupted = !self.is_disk_reachable(volume, node);
+                if self.can_write(id, volume) {
                     let session = WriteSession {
-                        pod: id,
-                        node,
                         start,
-                        end: None,
-                        interrupted,
+                        interrupted: !self.is_disk_reachable(volume, node),
+                        ..self.new_write_session(id, node, volume)
                     };
                     self.update_writes(volume, |writes| writes.push(session));
                 }

@@ -153,6 +153,7 @@ impl World {
         let old = &mut self.volumes[id.index()].spec;
         (old.size, old.access_modes) = (spec.size.clone(), spec.access_modes);
         (old.class, old.labels) = (spec.class.clone(), spec.labels.clone());
+        old.read_only = spec.read_only;
         self.request_reconcile();
         self.record_update(log, ObjectRefs::volume(id))
     }

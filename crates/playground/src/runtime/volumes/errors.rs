@@ -4,6 +4,7 @@
 //! `mount.nfs`.
 
 use crate::json::JsonExt;
+use crate::objects::volume::mount_options;
 use crate::store::{Key, Kind, Store};
 use crate::typos::real_names;
 use serde_json::Value;
@@ -65,13 +66,6 @@ pub(crate) fn unprocessed(volume: &str, error: &str) -> String {
          failed to process volumes=[{volume}]: {error}"
     )
 }
-
-/// Returns the `mountOptions` in the spec of a PV, each by itself.
-pub(super) fn mount_options(spec: &Value) -> impl Iterator<Item = &str> {
-    let entries = spec.items("/mountOptions").iter();
-    entries.flat_map(|entry| entry.text("").split(','))
-}
-
 /// Returns the kubelet's error after `mount` has printed `output`.
 pub(super) fn mount_failed(spec: &Value, format: &str, operands: &str, output: &str) -> String {
     let mut options = mount_options(spec).collect::<Vec<_>>().join(",");

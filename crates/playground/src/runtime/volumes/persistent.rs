@@ -3,13 +3,11 @@
 //! Source: Kubernetes v1.34 `pkg/kubelet/volumemanager/populator`, and `csi`, `local` and `nfs` in
 //! `pkg/volume`.
 
-use super::errors::{
-    MountError, NOT_BOUND, check_disk, check_nfs, claim_error, mount_failed, mount_options,
-};
+use super::errors::{MountError, NOT_BOUND, check_disk, check_nfs, claim_error, mount_failed};
 use super::host_path::DIRECTORY_MODE;
 use super::{Backing, MountedVolume, Mounter};
 use crate::json::JsonExt;
-use crate::objects::volume::csi_source;
+use crate::objects::volume::{csi_source, is_read_only, mount_options};
 use crate::objects::{ContainerExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt};
 use crate::runtime::Source;
 use crate::runtime::storage::BLOCK_DEVICE;
@@ -134,9 +132,7 @@ impl<'a> Mounter<'a> {
             Source::Host(path) => self.open_host_path(&path, spec.text("/hostPath/type"), mode)?,
         };
 
-        mount.is_read_only |= mount_options(spec).any(|option| option == "ro")
-            || spec.at("/nfs/readOnly") == true
-            || csi_source(spec).is_some_and(|csi| csi["readOnly"] == true);
+        mount.is_read_only |= is_read_only(spec);
         let others = mount_options(spec).filter(|option| !["ro", "rw"].contains(option));
         let others = others.collect::<Vec<_>>().join(",");
         if !others.is_empty() {

@@ -111,7 +111,7 @@ impl World {
             return reject(Rule::ClaimNotFound, refs);
         };
         let refs = refs.with_volume(Some(volume)).with_node(Some(node));
-        if self.is_read_only(pod, volume) {
+        if !self.can_write(pod, volume) {
             return reject(Rule::ReadOnlyMount, refs);
         }
         if sync && !self.is_disk_reachable(volume, node) {

@@ -1,10 +1,14 @@
-//! Tracks which pods could write to a volume and when. A volume is damaged if it has concurrent
-//! writers that its access mode forbids, or if it is detached from a writer.
+//! Tracks which pods could write to a volume and when.
+//!
+//! Only a block device can be damaged, because each node caches its filesystem and assumes that no
+//! other node changes it. That happens if two nodes write to it, or if it is detached from a writer.
+//! A file server orders the writes of its clients, whatever the access mode of the PV.
 
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::api::object::{Volume, WriteSession};
+use crate::cluster::api::spec::MultiNodeSupport;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
 use crate::names::{Name, NodeId};
@@ -18,7 +22,7 @@ pub enum Damage {
     /// The volume was detached while mounted, so unflushed writes are lost.
     #[strum(serialize = "detached-while-mounted")]
     DetachedWhileMounted,
-    /// Two processes wrote at the same time, although the access mode forbids it.
+    /// Processes on two nodes wrote to the block device at the same time.
     #[strum(serialize = "concurrent-writers")]
     ConcurrentWriters,
 }
@@ -47,9 +51,10 @@ impl Volume {
                 .iter()
                 .any(|other| session.overlaps(other) && self.forbids_sharing(session, other))
         };
+        let is_torn = |session: &WriteSession| session.interrupted && session.on_block_device;
         if (0..self.writes.len()).any(has_conflict) {
             Some(Damage::ConcurrentWriters)
-        } else if self.writes.iter().any(|session| session.interrupted) {
+        } else if self.writes.iter().any(is_torn) {
             Some(Damage::DetachedWhileMounted)
         } else {
             None
@@ -68,17 +73,13 @@ impl Volume {
         self.writes.iter().map(concurrent_with).max().unwrap_or(0)
     }
 
-    /// Returns `true` if the access mode forbids these two writers, either because they are on
-    /// different nodes or because it allows only one pod.
+    /// Returns `true` if these two writers would corrupt the volume, because they use a block device
+    /// from different nodes. An application that asks for a raw ReadWriteMany device is assumed to
+    /// coordinate its writers.
     fn forbids_sharing(&self, session: &WriteSession, other: &WriteSession) -> bool {
-        if self.spec.access_modes.is_multi_attach_allowed() {
-            return false;
-        }
-        session.node != other.node
-            || self
-                .spec
-                .access_modes
-                .contains(AccessMode::ReadWriteOncePod)
+        let is_coordinated =
+            self.spec.block && self.spec.access_modes.contains(AccessMode::ReadWriteMany);
+        session.on_block_device && session.node != other.node && !is_coordinated
     }
 }
 
@@ -99,17 +100,11 @@ impl World {
         let Some(node) = self.pods[id.index()].node_id() else {
             return;
         };
-        let session = WriteSession {
-            pod: id,
-            node,
-            start: self.now,
-            end: None,
-            interrupted: false,
-        };
         for volume_id in self.pods[id.index()].volumes.clone().unwrap_or_default() {
-            if self.is_read_only(id, volume_id) {
+            if !self.can_write(id, volume_id) {
                 continue;
             }
+            let session = self.new_write_session(id, node, volume_id);
             let volume = &self.volumes[volume_id.index()];
             let conflict = volume
                 .writes
@@ -128,18 +123,55 @@ impl World {
         }
     }
 
+    /// Returns a write session that starts now.
+    pub(crate) fn new_write_session(
+        &self,
+        pod: PodId,
+        node: NodeId,
+        volume: VolumeId,
+    ) -> WriteSession {
+        WriteSession {
+            pod,
+            node,
+            start: self.now,
+            end: None,
+            on_block_device: self.is_block_device(volume),
+            interrupted: false,
+        }
+    }
+
+    /// Returns `true` if nodes use the volume as a block device, with or without a filesystem.
+    fn is_block_device(&self, volume: VolumeId) -> bool {
+        let spec = &self.volumes[volume.index()].spec;
+        self.driver_of(volume).is_some_and(|driver| {
+            let has_file_server = driver.multi_node == MultiNodeSupport::Always
+                && spec.access_modes.is_multi_attach_allowed()
+                && !spec.block;
+            driver.block_devices && !has_file_server
+        })
+    }
+
+    /// Returns `true` if a container of the pod can write to the volume.
+    pub(crate) fn can_write(&self, pod: PodId, volume: VolumeId) -> bool {
+        let spec = &self.pods[pod.index()].spec;
+        !self.is_read_only(pod, volume)
+            && !self.is_bound_to_any(volume, &spec.namespace, &spec.read_only_mounts)
+    }
+
+    /// Returns `true` if the volume is bound to a PVC that has one of these names.
+    fn is_bound_to_any(&self, volume: VolumeId, namespace: &Name, claims: &[Name]) -> bool {
+        claims
+            .iter()
+            .filter_map(|name| self.claim_named(namespace, name))
+            .any(|claim| self.claims[claim.index()].volume == Some(volume))
+    }
+
     /// Returns `true` if the volume is read-only for the pod, because the PV or the pod sets
     /// `readOnly`, or because the volume is attached read-only. An access mode does not prevent
     /// writes by itself: a ReadOnlyMany volume is attached read-only only if the external-attacher
     /// runs with `--controller-publish-readonly`.
     pub(crate) fn is_read_only(&self, pod: PodId, volume: VolumeId) -> bool {
         let spec = &self.pods[pod.index()].spec;
-        let find_claim = |name: &Name| self.claim_named(&spec.namespace, name);
-        let mut read_only_claims = spec
-            .read_only
-            .iter()
-            .filter_map(find_claim)
-            .map(|claim| &self.claims[claim.index()]);
         let volume_spec = &self.volumes[volume.index()].spec;
         let is_published_read_only = || {
             let supported = self
@@ -148,7 +180,7 @@ impl World {
             supported && volume_spec.access_modes == AccessMode::ReadOnlyMany.into()
         };
         volume_spec.read_only
-            || read_only_claims.any(|claim| claim.volume == Some(volume))
+            || self.is_bound_to_any(volume, &spec.namespace, &spec.read_only)
             || is_published_read_only()
     }
 
