@@ -112,10 +112,18 @@ fn user(pod: &Object, spec: &Value, image: &Image) -> Result<User, ConfigError> 
     let id = |value: &Value| value.as_u64().and_then(|id| u32::try_from(id).ok());
 
     let (image_uid, image_gid) = image.user;
-    let uid = id(setting("runAsUser")).unwrap_or(image_uid);
+    let chosen_uid = id(setting("runAsUser"));
+    let uid = chosen_uid.unwrap_or(image_uid);
     if uid == 0 && setting("runAsNonRoot") == true {
-        let message = "container has runAsNonRoot and image will run as root";
-        return Err(ConfigError(message.into()));
+        let reason = match chosen_uid {
+            Some(_) => "container's runAsUser breaks non-root policy",
+            None => "container has runAsNonRoot and image will run as root",
+        };
+        let (key, uid, container) = (&pod.key, pod.uid(), spec.text("/name"));
+        return Err(ConfigError(format!(
+            "{reason} (pod: \"{}_{}({uid})\", container: {container})",
+            key.name, key.namespace
+        )));
     }
 
     // A user without an entry in `/etc/passwd` is in the group of root.
