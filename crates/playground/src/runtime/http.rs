@@ -8,7 +8,7 @@
 //! - The client and the time in the access log, and the entries of the error log.
 
 use super::container::{DOCUMENT_ROOT, NGINX_FILES, NGINX_LOGS};
-use super::network::Listener;
+use super::network::{Listener, RouteError};
 use super::{Host, Place};
 use tsunagu_shell::{Abort, Data, Environment, Errno, Files, User};
 
@@ -22,21 +22,21 @@ const WORKER_ID: u32 = 101;
 const ACCESS_LOG: &str = NGINX_LOGS[0];
 
 impl Host<'_> {
-    /// Requests a path without a query. Returns the status and the body, or `None` if nobody
-    /// listens. Aborts if something other than nginx may answer.
+    /// Requests a path without a query. Returns the status and the body, or why no server
+    /// was reached. Aborts if something other than nginx may answer.
     pub(super) fn request(
         &mut self,
         address: &str,
         port: u64,
         method: &str,
         path: &str,
-    ) -> Result<Option<(&'static str, Data)>, Abort> {
+    ) -> Result<Result<(&'static str, Data), RouteError>, Abort> {
         let server = match self.listener(address, port)? {
             Listener::Nginx(place) => place,
             Listener::Database(_) => {
                 return Err(Abort::Unsupported(format!("http://{address}:{port}")));
             }
-            Listener::None(_) => return Ok(None),
+            Listener::None(error) => return Ok(Err(error)),
         };
 
         let worker = worker_environment(self.runtime.environment(server));
@@ -47,7 +47,7 @@ impl Host<'_> {
         let (code, length) = (status_code(status), body.len());
         let line = format!("- - - \"{method} {path} HTTP/1.1\" {code} {length}\n");
         self.log_access(server, &line);
-        Ok(Some((status, body)))
+        Ok(Ok((status, body)))
     }
 
     /// Writes to the access log if that is a regular file, as on a volume, and otherwise to the log

@@ -29,12 +29,14 @@ pub(super) enum Listener {
     None(RouteError),
 }
 
-/// Why a connection reaches no server.
-#[derive(Clone, Copy)]
+/// Why a connection reaches no server. It is displayed as the operating system words it.
+#[derive(Clone, Copy, strum::Display)]
 pub(super) enum RouteError {
     /// Something has the address, but nothing listens at the port.
+    #[strum(to_string = "Connection refused")]
     Refused,
     /// Nothing has the address, or the way there is cut.
+    #[strum(to_string = "Connection timed out")]
     Unreachable,
 }
 
@@ -110,8 +112,9 @@ impl<'a> Host<'a> {
     /// Returns the pod and the port that a connection reaches.
     fn route(&mut self, address: &str, port: u64) -> Result<(PodId, u64), RouteError> {
         let is_loopback = address == LOOPBACK;
-        let mut nodes = self.world.nodes();
-        let is_node = is_loopback || nodes.any(|(id, _)| node_address(id) == address);
+        let mut nodes = self.world.nodes().map(|(id, _)| id);
+        let node = nodes.find(|id| node_address(*id) == address);
+        let is_node = is_loopback || node.is_some();
 
         match self.place {
             // A pod with `hostNetwork` has the address of its node, where a NodePort comes first.
@@ -120,6 +123,11 @@ impl<'a> Host<'a> {
             }
             Place::Workstation if is_loopback => return self.forwarded_port(port),
             _ => self.is_volatile = true,
+        }
+
+        // A machine that is off or cut off neither refuses a connection nor forwards a NodePort.
+        if node.is_some_and(|node| !self.reaches(node)) {
+            return Err(RouteError::Unreachable);
         }
 
         let no_pod = if is_node {

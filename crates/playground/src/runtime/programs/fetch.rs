@@ -7,6 +7,7 @@
 
 use crate::runtime::Host;
 use crate::runtime::http::{MOVED, status_code};
+use crate::runtime::network::RouteError;
 use tsunagu_shell::{Abort, Call, Data, Options, Result, STDOUT, Stop};
 
 const CURL_OPTIONS: &str = "ILSfiksm:o: silent=s fail=f head=I max-time=m connect-timeout=m";
@@ -36,7 +37,7 @@ struct HttpUrl<'a> {
 /// Why a transfer has brought nothing to show.
 enum TransferError {
     UnknownHost,
-    Refused { address: String },
+    Connect { address: String, cause: RouteError },
     ClientError { status: &'static str },
 }
 
@@ -97,17 +98,17 @@ impl<'a> Transfer<'a> {
 
         let method = if self.is_head { "HEAD" } else { "GET" };
         let mut response = host.request(&address, url.port, method, url.path)?;
-        if self.follows_redirect && matches!(response, Some((MOVED, _))) {
+        if self.follows_redirect && matches!(response, Ok((MOVED, _))) {
             // The only redirect is the one that adds a slash to the path of a directory.
             response = host.request(&address, url.port, method, &format!("{}/", url.path))?;
         }
 
         match response {
-            None => Err(TransferError::Refused { address }.report(url, call)),
-            Some((status, _)) if self.fails_on_client_error && status.starts_with('4') => {
+            Err(cause) => Err(TransferError::Connect { address, cause }.report(url, call)),
+            Ok((status, _)) if self.fails_on_client_error && status.starts_with('4') => {
                 Err(TransferError::ClientError { status }.report(url, call))
             }
-            Some((status, body)) => Ok(self.render(status, &body)),
+            Ok((status, body)) => Ok(self.render(status, &body)),
         }
     }
 
@@ -169,10 +170,16 @@ impl TransferError {
     fn curl_error(&self, HttpUrl { host, port, .. }: HttpUrl<'_>) -> (u8, String) {
         match self {
             Self::UnknownHost => (6, format!("Could not resolve host: {host}")),
-            Self::Refused { .. } => (
-                7,
-                format!("Failed to connect to {host} port {port}: Connection refused"),
-            ),
+            Self::Connect { cause, .. } => {
+                let code = match cause {
+                    RouteError::Refused => 7,
+                    RouteError::Unreachable => 28,
+                };
+                (
+                    code,
+                    format!("Failed to connect to {host} port {port}: {cause}"),
+                )
+            }
             Self::ClientError { status } => (
                 22,
                 format!("The requested URL returned error: {}", status_code(status)),
@@ -183,8 +190,8 @@ impl TransferError {
     fn wget_error(&self, url: HttpUrl<'_>) -> String {
         match self {
             Self::UnknownHost => format!("bad address '{}'", url.host),
-            Self::Refused { address } => {
-                format!("can't connect to remote host ({address}): Connection refused")
+            Self::Connect { address, cause } => {
+                format!("can't connect to remote host ({address}): {cause}")
             }
             Self::ClientError { status } => format!("server returned error: HTTP/1.1 {status}"),
         }

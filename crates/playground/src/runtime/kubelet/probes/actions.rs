@@ -135,15 +135,15 @@ fn http_failure(host: &mut Host<'_>, port: u64, path: &str) -> Result<Option<Str
     let path = format!("/{}", path.trim_start_matches('/'));
     let without_query = path.split('?').next().unwrap_or_default();
     Ok(match host.request(&address, port, "GET", without_query)? {
-        None => Some(format!(
+        Err(_) => Some(format!(
             "Get \"http://{address}:{port}{path}\": {}",
             connection_refused(&address, port)
         )),
-        Some((status, _)) if status.starts_with(['4', '5']) => {
+        Ok((status, _)) if status.starts_with(['4', '5']) => {
             let code = status_code(status);
             Some(format!("HTTP probe failed with statuscode: {code}"))
         }
-        Some(_) => None,
+        Ok(_) => None,
     })
 }
 
