@@ -30,6 +30,7 @@ pub use rows::{has_rows, last_rows};
 pub use server::Server;
 
 use jiff::civil::DateTime;
+use tsunagu_i18n::Text;
 use tsunagu_shell::{Abort, Call, Environment, Errno, Files, Result, Stop};
 
 /// The clients, which run on any machine.
@@ -70,6 +71,9 @@ pub trait Host {
 
     /// Returns whether a server on another machine runs on the files in a directory.
     fn is_in_use(&mut self, directory: &str) -> bool;
+
+    /// Tells the reader once that a real server may have acted otherwise.
+    fn note(&mut self, note: Text);
 
     /// Connects to a port of a host, or without one to the Unix socket of the machine's own server.
     ///

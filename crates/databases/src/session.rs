@@ -9,6 +9,7 @@ use crate::exit::{Attempt, Exit};
 use crate::sql::catalog::Account;
 use crate::sql::{self, Login, Outcome, Rejection, Transaction};
 use crate::{Connection, Host, Release};
+use tsunagu_i18n::localized;
 use tsunagu_shell::Call;
 
 /// A connection to a SQL server.
@@ -56,6 +57,12 @@ impl Session {
             Ok(()) => None,
             Err(failure) => Some(failure.into_refusal()?),
         };
+        if self.release.is_postgres() && outcomes.iter().any(Outcome::has_dropped_database) {
+            host.note(localized!(
+                "実際の PostgreSQL は、ほかのセッションが接続しているデータベースを削除しない。ここではそれを確認しない。",
+                "A real PostgreSQL does not drop a database while another session is connected to it. That is not checked here."
+            ));
+        }
         Ok(Response {
             outcomes,
             rejection,

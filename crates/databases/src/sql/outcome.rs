@@ -36,6 +36,10 @@ impl Outcome {
             info: None,
         }
     }
+
+    pub(crate) fn has_dropped_database(&self) -> bool {
+        matches!(self, Outcome::Done { tag, .. } if tag == "DROP DATABASE")
+    }
 }
 
 /// The rows of a query, each with one cell for each field.

@@ -1,6 +1,7 @@
 //! `CREATE` and `DROP` of databases and tables. A database is a directory, and a table is a file.
 //!
-//! Not modeled: PostgreSQL's refusal to drop a database that another connection uses.
+//! Not modeled: PostgreSQL's refusal to drop a database that another connection uses. A server
+//! does not know its connections, so the client gives a note instead.
 
 use super::catalog::{Column, Table};
 use super::statement::{IfRedundant, TableName};

@@ -78,6 +78,10 @@ impl tsunagu_databases::Host for Host<'_> {
             .any(|(place, server)| locate(self, *place, server.directory()).as_ref() == Some(&own))
     }
 
+    fn note(&mut self, note: Text) {
+        self.runtime.notes.say(note);
+    }
+
     fn connect(
         &mut self,
         name: Option<&str>,
