@@ -11,6 +11,8 @@ use crate::store::Kind;
 use crate::typos::long_flags;
 use clap::{Command, CommandFactory};
 
+const NAMESPACE_FLAGS: [&str; 2] = ["-n", "--namespace"];
+
 /// What the finished words of a call of `kubectl` or `sim` have chosen.
 struct TypedArguments<'a> {
     /// The innermost subcommand.
@@ -109,7 +111,9 @@ impl Terminal {
             return long_flags(typed.command).collect();
         }
         match (typed.last_word, typed.command.get_positionals().next()) {
-            ("-n" | "--namespace", _) => self.object_names(Kind::NAMESPACE, typed.namespace, ""),
+            (flag, _) if NAMESPACE_FLAGS.contains(&flag) => {
+                self.object_names(Kind::NAMESPACE, typed.namespace, "")
+            }
             ("-o" | "--output", _) => owned(&["json", "name", "wide", "yaml"]),
             (_, Some(operand)) => self.operands(operand.get_id().as_str(), &typed, partial),
             (_, None) => {
@@ -169,8 +173,10 @@ impl<'a> TypedArguments<'a> {
             last_word: "",
         };
         for &word in words {
-            if typed.last_word == "-n" {
+            if NAMESPACE_FLAGS.contains(&typed.last_word) {
                 typed.namespace = word;
+            } else if let Some(namespace) = attached_namespace(word) {
+                typed.namespace = namespace;
             } else if let Some(subcommand) = typed.command.find_subcommand(word) {
                 typed.command = subcommand;
             } else if typed.kind.is_none() {
@@ -180,6 +186,15 @@ impl<'a> TypedArguments<'a> {
         }
         typed
     }
+}
+
+/// Returns the namespace in a word such as `--namespace=shop` or `-nshop`.
+fn attached_namespace(word: &str) -> Option<&str> {
+    let rest = NAMESPACE_FLAGS
+        .iter()
+        .find_map(|flag| word.strip_prefix(flag))?;
+    let namespace = rest.trim_start_matches('=');
+    (!namespace.is_empty()).then_some(namespace)
 }
 
 fn owned(words: &[&str]) -> Vec<String> {
