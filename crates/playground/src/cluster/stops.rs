@@ -87,6 +87,7 @@ fn passed_over(cluster: &Cluster, claim: &Object) -> Option<Text> {
     // A PV without a class is the most likely to be meant.
     let volume = &fitting
         .iter()
+        .filter(|volume| !is_wanted_by_other(cluster, volume, id))
         .min_by_key(|volume| volume.spec.class.is_some())?
         .spec;
     let own_class = volume.class.as_ref().map_or("", Name::as_str);
@@ -95,6 +96,15 @@ fn passed_over(cluster: &Cluster, claim: &Object) -> Option<Text> {
         "PVC {claim} の StorageClass はデフォルトの {class} なので、PV {volume} にはバインドされない。その PV を使うには、storageClassName: \"{own_class}\" を指定して PVC を作り直す。",
         "The PVC {claim} has the default StorageClass {class}, so it does not bind to the PV {volume}. To use that, create the PVC again with storageClassName: \"{own_class}\"."
     ))
+}
+
+/// Returns whether an unbound PVC other than `id` has the class of a PV, and can bind to it.
+fn is_wanted_by_other(cluster: &Cluster, volume: &Volume, id: ClaimId) -> bool {
+    cluster.model.claims().any(|(other, claim)| {
+        let is_waiting = !claim.removed && !claim.bound;
+        let has_class = claim.spec.class == volume.spec.class;
+        other != id && is_waiting && has_class && fits(volume, other, &claim.spec)
+    })
 }
 
 /// Returns whether a PVC could bind to a PV, if it had the class of that.
