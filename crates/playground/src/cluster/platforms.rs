@@ -34,6 +34,7 @@ struct Platforms {
     attach_limits: BTreeMap<String, u32>,
     rounds_up: DriverPattern,
     uses_smb: DriverPattern,
+    needs_node: DriverPattern,
     sources: Vec<(DriverPattern, Value)>,
 }
 
@@ -259,6 +260,11 @@ pub(super) fn standard_label<'a>(driver: &str, key: &'a str) -> &'a str {
         Some([own, standard]) if own == key => standard,
         _ => key,
     }
+}
+
+/// Returns whether a provisioner leaves the choice of a node to the scheduler.
+pub(super) fn needs_node(provisioner: &str) -> bool {
+    PLATFORMS.needs_node.matches(provisioner)
 }
 
 /// Returns the volume source of a provisioner that does not use CSI, with its variables.

@@ -109,6 +109,9 @@ roundsUp: \bebs\b|gce-pd|gke|azure|cinder|hetzner|alibaba|digitalocean|linode|or
 # Likewise for those whose volumes are SMB shares by default.
 usesSmb: file\.csi\.azure|azure-file|smb\.csi
 
+# Likewise for those that fail unless the scheduler has selected a node.
+needsNode: local-path|^openebs\.io/local$
+
 # The volume source that a provisioner gives its PVs instead of `csi`. The first regular expression
 # that matches its name applies. The variables are in platforms.rs.
 sources:

@@ -36,8 +36,9 @@ pub(super) fn sync(cluster: &mut Cluster) {
 }
 
 fn sync_claim(cluster: &mut Cluster, id: ClaimId, claim: &Object, class: &Object) {
-    let error =
-        source_error(cluster, claim, class).or_else(|| parameter_error(&cluster.model, class));
+    let error = source_error(cluster, claim, class)
+        .or_else(|| parameter_error(&cluster.model, class))
+        .or_else(|| node_error(claim, class));
     cluster
         .model
         .set_stalled(Operation::CreateVolume(id), error.is_some());
@@ -77,6 +78,13 @@ fn parameter_error(world: &World, class: &Object) -> Option<String> {
         "failed to strip CSI Parameters of prefixed keys: found unknown parameter key \
          \"{RESERVED}{name}\" with reserved namespace {RESERVED}"
     ))
+}
+
+/// Source: `Provision` of the Local Path Provisioner and of OpenEBS Hostpath.
+fn node_error(claim: &Object, class: &Object) -> Option<String> {
+    let lacks_node = class.binds_immediately() && claim.selected_node().is_none();
+    (lacks_node && platforms::needs_node(class.provisioner()))
+        .then(|| "configuration error, no node was specified".into())
 }
 
 /// Returns the notes that a StorageClass cannot provision anything, if that is so.
