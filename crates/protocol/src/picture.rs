@@ -24,7 +24,7 @@ pub struct Picture {
     pub omitted: usize,
     /// The switches for each selection.
     pub switches: Vec<(Option<Selection>, Vec<Switch>)>,
-    /// What the last request has moved between a [`Disk::volume`] and a [`Pod::id`].
+    /// What the last request has moved between a [`Disk::id`] and a [`Pod::id`].
     pub transfers: Vec<(usize, usize, Transfer)>,
 }
 
@@ -63,11 +63,11 @@ pub enum Selection {
     Storage,
 }
 
-/// A PV, a PVC without one, or a snapshot.
+/// A PV, one node's directory for a `hostPath` PV, a PVC without a PV, or a snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Disk {
-    /// The ID of the PV.
-    pub volume: Option<usize>,
+    /// Unique within a picture.
+    pub id: usize,
     /// Its label.
     pub name: String,
     /// Whether there is storage behind it.

@@ -8,6 +8,7 @@ mod layout;
 mod nodes;
 mod pods;
 mod switches;
+mod transfers;
 mod wires;
 
 use crate::steps::Step;
@@ -17,14 +18,12 @@ use layout::Layout;
 use std::collections::{BTreeMap, BTreeSet};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
-use tsunagu_model::cluster::{Blocker, EventKind, Pod, PodId, World};
+use tsunagu_model::cluster::{Blocker, Pod, PodId, World};
 use tsunagu_playground::{Cluster, PodDetails, PodFile, Session, Terminal, status};
-use tsunagu_protocol::picture::{Picture, Selection, Span, Transfer};
+use tsunagu_protocol::picture::{Picture, Selection, Span};
 
 /// How many stuck pods are explained.
 const MAX_REASONS: usize = 2;
-/// How many transfers are animated.
-const MAX_TRANSFERS: usize = 4;
 
 /// Describes the objects of one picture. The other modules add a method for each kind.
 struct Painter<'a> {
@@ -73,7 +72,7 @@ impl<'a> Scene<'a> {
         });
         Picture {
             switches: switches.collect(),
-            transfers: transfers(shown.terminal().cluster(), cluster),
+            transfers: painter.transfers(shown.terminal().cluster()),
             ..painter.picture()
         }
     }
@@ -130,7 +129,10 @@ impl<'a> Painter<'a> {
             storage, machines, ..
         } = &self.layout;
         Picture {
-            disks: storage.iter().map(|disk| self.disk(disk)).collect(),
+            disks: (0..)
+                .zip(storage)
+                .map(|(id, disk)| self.disk(id, disk))
+                .collect(),
             machines: machines
                 .iter()
                 .map(|machine| self.machine(machine))
@@ -227,25 +229,4 @@ fn selections(cluster: &Cluster) -> Vec<Option<Selection>> {
         .map(|name| Some(Selection::Domain(name.clone())))
         .chain([Some(Selection::Storage), None])
         .collect()
-}
-
-/// Returns [`Picture::transfers`]: the attaches that were refused between two states, and the
-/// volumes that were written to.
-fn transfers(before: &Cluster, after: &Cluster) -> Vec<(usize, usize, Transfer)> {
-    let events = after.events().skip(before.events().count());
-    let refusals = events.filter_map(|event| {
-        let (volume, pod) = (event.refs.volume?, event.refs.pod?);
-        let is_refusal = matches!(
-            event.kind,
-            EventKind::MultiAttachByNode | EventKind::MultiAttachByPod
-        );
-        let is_still_waiting = after.world().pod(pod)?.mounted_at.is_none();
-        (is_refusal && is_still_waiting).then_some((volume.index(), pod.index(), Transfer::Refusal))
-    });
-    let writes = after.world().volumes().filter_map(|(id, volume)| {
-        let writer = volume.writes.iter().rfind(|write| write.end.is_none())?;
-        let is_written = before.contents(id)? != after.contents(id)?;
-        is_written.then_some((id.index(), writer.pod.index(), Transfer::Write))
-    });
-    refusals.chain(writes).take(MAX_TRANSFERS).collect()
 }

@@ -85,13 +85,13 @@ fn switch(switch: &picture::Switch, dispatch: &Callback<Action>) -> Html {
     }
 }
 
-fn cue((volume, pod, transfer): &(usize, usize, Transfer)) -> Cue {
+fn cue((disk, pod, transfer): &(usize, usize, Transfer)) -> Cue {
     let (token, direction) = match transfer {
         Transfer::Refusal => (Token::Rejected, Direction::Bounce),
         Transfer::Write => (Token::Data, Direction::Backward),
     };
     let route = [
-        format!("[data-volume='{volume}'] :is(.file-disk, .pvc)"),
+        format!("[data-disk='{disk}'] :is(.file-disk, .pvc)"),
         format!("[data-pod='{pod}']"),
     ];
     Cue::travel(0, 600, token, &route, direction)

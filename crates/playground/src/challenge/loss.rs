@@ -42,6 +42,8 @@ fn file_loss(start: &Cluster, now: &Cluster, name: &str, original: &Data) -> Opt
     {
         return None;
     }
+    // A directory that has gone with its node's disk was neither deleted nor overwritten.
+    let home = home.filter(|(id, _)| now.contents(*id).is_some());
     Some(describe(now, name, original, home))
 }
 
@@ -55,20 +57,29 @@ fn volume_loss(before: &Cluster, now: &Cluster, id: VolumeId, volume: &Volume) -
         main_file(now.contents(id)?)?
     } else if now.is_destroyed(id) {
         file_without_copy(now.contents(id)?, now)?
-    } else if was_emptied_by_cluster(before, now, id) {
-        file_without_copy(before.contents(id)?, now)?
     } else {
-        return None;
+        return directory_loss(before, now, id, volume);
     };
     Some(describe(now, &name, file, Some((id, volume))))
 }
 
-/// Returns whether a kubelet or the recycler has deleted all files of a PV. They do so only after a
-/// request to the API server, which sets them apart from the reader's own `rm`.
-fn was_emptied_by_cluster(before: &Cluster, now: &Cluster, id: VolumeId) -> bool {
-    now.activity.has_requests_since(&before.activity)
-        && now.contents(id) != before.contents(id)
-        && now.contents(id).and_then(main_file).is_none()
+/// Describes a file of a PV's directory that a kubelet or the recycler has emptied, or that has gone
+/// with the disk of its node. Those follow a request to the API server or to `sim`, which sets them
+/// apart from the reader's own `rm`.
+fn directory_loss(before: &Cluster, now: &Cluster, id: VolumeId, volume: &Volume) -> Option<Text> {
+    if !now.activity.has_requests_since(&before.activity) {
+        return None;
+    }
+    // A host path is a separate directory on each node.
+    let nodes = before.host_nodes(id).into_iter().map(Some);
+    nodes.chain([None]).find_map(|node| {
+        let (old, new) = (before.contents_on(id, node)?, now.contents_on(id, node));
+        if new == Some(old) || new.and_then(main_file).is_some() {
+            return None;
+        }
+        let (name, file) = file_without_copy(old, now)?;
+        Some(describe(now, &name, file, new.map(|_| (id, volume))))
+    })
 }
 
 /// Describes a file whose last copy was in a snapshot that has been deleted.

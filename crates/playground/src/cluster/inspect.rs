@@ -12,6 +12,7 @@ use crate::store::{Kind, Object};
 use serde_json::json;
 use std::collections::BTreeMap;
 use tsunagu_model::cluster::{PodId, VolumeId};
+use tsunagu_model::names::NodeId;
 use tsunagu_shell::{Data, Inode};
 
 /// The types of volume that hold a pod's files without a PV.
@@ -80,6 +81,23 @@ impl Cluster {
     pub fn reclaim_policy(&self, name: &str) -> Option<&str> {
         let volume = self.store.get(&Kind::VOLUME.key("", name))?;
         Some(volume.reclaim_policy())
+    }
+
+    /// Returns the nodes that can use a `hostPath` or `local` PV, each of which has a directory of
+    /// its own for it. The list is empty for any other kind of PV.
+    #[must_use]
+    pub fn host_nodes(&self, volume: VolumeId) -> Vec<NodeId> {
+        self.runtime.host_nodes(&self.model, volume)
+    }
+
+    /// Returns the directory of one of the [`Cluster::host_nodes`] of a PV, once it exists. Without
+    /// a node, returns the [`Cluster::contents`] of the PV.
+    #[must_use]
+    pub fn contents_on(&self, volume: VolumeId, node: Option<NodeId>) -> Option<&Inode> {
+        match node {
+            Some(node) => self.runtime.host_directory(&self.model, volume, node),
+            None => self.contents(volume),
+        }
     }
 
     /// Returns how full the disk behind a PV is, in percent, if the PV has one to itself.

@@ -95,7 +95,7 @@ fn bind(cluster: &mut Cluster, snapshot: &Object) -> Result<Value, SnapshotError
     };
     let imported = content.at("/spec/source/snapshotHandle").as_str();
     let handle = imported.unwrap_or(content.snapshot_handle());
-    let Some(size) = cluster.runtime.snapshot(handle).map(|disk| disk.capacity) else {
+    let Some(size) = cluster.runtime.restore_size(handle) else {
         return Err(SnapshotError::new(
             "SnapshotContentCheckandUpdateFailed",
             format!("Failed to check and update snapshot content: snapshot {handle} not found"),
@@ -148,7 +148,7 @@ fn take(cluster: &mut Cluster, snapshot: &Object) -> Result<Object, SnapshotErro
     let handle = format!("snapshot-{}", snapshot.uid());
     if let Some(id) = cluster.model.volume_id(&volume) {
         machines::check_zone(cluster, id).map_err(SnapshotError::creation)?;
-        cluster.runtime.take_snapshot(id, &handle);
+        cluster.runtime.take_snapshot(&cluster.model, id, &handle);
     }
 
     let class_name = &*class.key.name;

@@ -41,6 +41,8 @@ pub(crate) enum Source {
 struct Replica {
     disk: Rc<str>,
     path: String,
+    /// The only node that sees it, if the PV is a host path.
+    node: Option<NodeId>,
 }
 
 impl Source {
@@ -104,15 +106,42 @@ impl Runtime {
         self.disks.get(self.source(id)?.disk()?)
     }
 
-    /// Returns the root directory of a PV, or what that last was. For a host path, it is the first
-    /// one that a node has.
+    /// Returns the root directory of a PV, or what that last was. Of the directories of a host
+    /// path, it is the first that has files.
     pub(crate) fn contents(&self, world: &World, id: VolumeId) -> Option<&Inode> {
         if let Some(last) = self.destroyed.get(&id) {
             return last.as_ref();
         }
-        self.replicas(world, id)
+        let replicas = self.replicas(world, id);
+        let roots: Vec<&Inode> = replicas
             .iter()
-            .find_map(|replica| self.disks.get(&replica.disk)?.get(&replica.path))
+            .filter_map(|replica| self.root(replica))
+            .collect();
+        match roots[..] {
+            [only] => Some(only),
+            _ => roots.into_iter().min_by_key(|root| root.files().is_empty()),
+        }
+    }
+
+    /// Returns the nodes that can use the host path of a PV. Any other kind of PV has none.
+    pub(crate) fn host_nodes(&self, world: &World, id: VolumeId) -> Vec<NodeId> {
+        let replicas = self.replicas(world, id).into_iter();
+        replicas.filter_map(|replica| replica.node).collect()
+    }
+
+    /// Returns the directory that a node has at the host path of a PV.
+    pub(crate) fn host_directory(
+        &self,
+        world: &World,
+        id: VolumeId,
+        node: NodeId,
+    ) -> Option<&Inode> {
+        let mut replicas = self.replicas(world, id).into_iter();
+        self.root(&replicas.find(|replica| replica.node == Some(node))?)
+    }
+
+    fn root(&self, replica: &Replica) -> Option<&Inode> {
+        self.disks.get(&replica.disk)?.get(&replica.path)
     }
 
     pub(crate) fn is_destroyed(&self, volume: VolumeId) -> bool {
@@ -137,6 +166,7 @@ impl Runtime {
         let replica = |disk: Rc<str>, path: &str| Replica {
             disk,
             path: path.into(),
+            node: None,
         };
         match (self.source(id), world.volume(id)) {
             (Some(Source::Disk(name)), _) => vec![replica(name.clone(), "/")],
@@ -146,7 +176,10 @@ impl Runtime {
             (Some(Source::Host(path)), Some(volume)) => world
                 .nodes()
                 .filter(|(_, node)| volume.spec.is_accessible_from(&node.labels))
-                .map(|(node, _)| replica(node_disk(world, node), path))
+                .map(|(node, _)| Replica {
+                    node: Some(node),
+                    ..replica(node_disk(world, node), path)
+                })
                 .collect(),
             _ => Vec::new(),
         }
@@ -260,11 +293,29 @@ impl Runtime {
 
 /// Snapshots, each of which is a copy of a disk.
 impl Runtime {
-    /// Does nothing for a PV without a disk of its own.
-    pub(crate) fn take_snapshot(&mut self, volume: VolumeId, handle: &str) {
-        if let Some(disk) = self.own_disk(volume).cloned() {
+    /// Copies the disk of a PV, or else its directory. Does nothing if the PV has neither.
+    pub(crate) fn take_snapshot(&mut self, world: &World, volume: VolumeId, handle: &str) {
+        let archive = || {
+            let root = self
+                .contents(world, volume)
+                .filter(|_| !self.is_destroyed(volume))?;
+            Some(Disk::new(handle, NFS, EXPORT_BYTES, root.clone()))
+        };
+        if let Some(disk) = self.own_disk(volume).cloned().or_else(archive) {
             self.disks.insert(snapshot_disk(handle), disk);
         }
+    }
+
+    /// Returns the bytes that a volume needs to restore a snapshot. That is the size of the original
+    /// disk or, for an export without a quota, that of the driver's archive of its files.
+    pub(crate) fn restore_size(&self, handle: &str) -> Option<u64> {
+        let disk = self.snapshot(handle)?;
+        let is_export = disk.format == NFS && disk.capacity == EXPORT_BYTES;
+        Some(if is_export {
+            disk.used("/")
+        } else {
+            disk.capacity
+        })
     }
 
     pub(crate) fn snapshot(&self, handle: &str) -> Option<&Disk> {

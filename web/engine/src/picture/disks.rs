@@ -11,7 +11,8 @@ use tsunagu_playground::{Snapshot, main_file};
 use tsunagu_protocol::picture::{Disk, Object, Selection, Span};
 
 impl Painter<'_> {
-    pub(super) fn disk(&self, storage: &Storage<'_>) -> Disk {
+    /// `id` is the position of the disk in the layout.
+    pub(super) fn disk(&self, id: usize, storage: &Storage<'_>) -> Disk {
         let (volume, claim) = (storage.volume_id(), storage.claim_id());
         let is_active = self.steps.iter().any(|step| match step.verb {
             Verb::Provision | Verb::DeleteClaim => step.claim == claim,
@@ -20,11 +21,13 @@ impl Painter<'_> {
         });
 
         let disk = match storage {
-            Storage::Volume { id, volume, claim } => {
+            Storage::Volume {
+                id, volume, claim, ..
+            } => {
                 let claim = claim.map(|(_, claim)| claim);
                 Disk {
                     claim: claim.map(|claim| self.claim(claim)),
-                    ..self.volume(*id, volume, claim)
+                    ..self.volume(storage, *id, volume, claim)
                 }
             }
             Storage::Claim(id, claim) => Disk {
@@ -35,7 +38,11 @@ impl Painter<'_> {
             },
             Storage::Snapshot(snapshot) => self.snapshot(snapshot),
         };
-        Disk { is_active, ..disk }
+        Disk {
+            id,
+            is_active,
+            ..disk
+        }
     }
 
     fn snapshot(&self, snapshot: &Snapshot<'_>) -> Disk {
@@ -58,9 +65,18 @@ impl Painter<'_> {
         }
     }
 
-    fn volume(&self, id: VolumeId, volume: &Volume, claim: Option<&Claim>) -> Disk {
+    fn volume(
+        &self,
+        storage: &Storage<'_>,
+        id: VolumeId,
+        volume: &Volume,
+        claim: Option<&Claim>,
+    ) -> Disk {
         let (spec, name) = (&volume.spec, volume.spec.name.as_str());
-        let (contents, is_destroyed) = (self.cluster.contents(id), self.cluster.is_destroyed(id));
+        let (contents, is_destroyed) = (
+            storage.contents(self.cluster),
+            self.cluster.is_destroyed(id),
+        );
         let mut label = vec![Span::Hidden(format!("PV {name}"))];
         let heading = if is_destroyed {
             let lost = contents.and_then(main_file);
@@ -73,14 +89,19 @@ impl Painter<'_> {
             fill(self.text(fate), &[("volume", name)])
         } else {
             label.extend(self.facts(volume, claim));
-            format!("{name} · {}", spec.size)
+            match storage.node().and_then(|node| self.world.node(node)) {
+                Some(node) => fill(
+                    self.text(Text::DirectoryOnNode),
+                    &[("volume", name), ("node", node.spec.name.as_str())],
+                ),
+                None => format!("{name} · {}", spec.size),
+            }
         };
 
         let earlier = self.before.world().volume(id);
         let is_same_object =
             earlier.is_some_and(|earlier| earlier.phase == volume.phase && earlier.spec == *spec);
         Disk {
-            volume: Some(id.index()),
             facts: Some(Object {
                 label,
                 offers: self.offers(&["describe pv"], "", name),
@@ -89,7 +110,7 @@ impl Painter<'_> {
             name: heading,
             exists: !is_destroyed,
             usage: self.cluster.usage(id).filter(|percent| *percent > 0),
-            is_changed: !is_same_object || self.before.contents(id) != contents,
+            is_changed: !is_same_object || storage.contents(self.before) != contents,
             ..self.contents(contents)
         }
     }

@@ -4,7 +4,7 @@ use super::{blockers, has_ended};
 use std::collections::BTreeSet;
 use tsunagu_model::cluster::{Blocker, Claim, ClaimId, Node, Pod, PodId, Volume, VolumeId, World};
 use tsunagu_model::names::NodeId;
-use tsunagu_playground::{Cluster, PodFile, Session, Snapshot};
+use tsunagu_playground::{Cluster, Inode, PodFile, Session, Snapshot};
 
 /// How many disks are drawn. Those of stuck pods come first.
 const MAX_DISKS: usize = 9;
@@ -34,6 +34,8 @@ pub(super) enum Storage<'a> {
         volume: &'a Volume,
         /// The PVC that is bound to it.
         claim: Option<(ClaimId, &'a Claim)>,
+        /// The node whose directory this is, if several nodes can use the PV as a host path.
+        node: Option<NodeId>,
     },
     /// A PVC without a PV.
     Claim(ClaimId, &'a Claim),
@@ -180,6 +182,19 @@ impl<'a> Layout<'a> {
 }
 
 impl Storage<'_> {
+    /// Returns the root directory of a PV in any state of the cluster.
+    pub(super) fn contents<'c>(&self, cluster: &'c Cluster) -> Option<&'c Inode> {
+        cluster.contents_on(self.volume_id()?, self.node())
+    }
+
+    /// Returns the only node that has these files, if other nodes have their own for the same PV.
+    pub(super) fn node(&self) -> Option<NodeId> {
+        match *self {
+            Storage::Volume { node, .. } => node,
+            Storage::Claim(..) | Storage::Snapshot(_) => None,
+        }
+    }
+
     pub(super) fn volume_id(&self) -> Option<VolumeId> {
         match *self {
             Storage::Volume { id, .. } => Some(id),
@@ -191,14 +206,17 @@ impl Storage<'_> {
         self.claim().map(|(id, _)| id)
     }
 
-    /// Returns whether a pod that has not ended has its PV, or names its PVC.
+    /// Returns whether a pod that has not ended has its PV, or names its PVC. A pod does not use
+    /// the directory of another node.
     pub(super) fn is_used_by(&self, pod: &Pod) -> bool {
         let mut volumes = pod.volumes.iter().flatten();
         let has_volume = volumes.any(|id| Some(*id) == self.volume_id());
         let names_claim = self.claim().is_some_and(|(_, Claim { spec, .. })| {
             spec.namespace == pod.spec.namespace && pod.spec.claims.contains(&spec.name)
         });
-        !has_ended(pod) && (has_volume || names_claim)
+        let is_on_other_node =
+            matches!((self.node(), pod.node_id()), (Some(own), Some(other)) if own != other);
+        !has_ended(pod) && (has_volume || names_claim) && !is_on_other_node
     }
 
     fn claim(&self) -> Option<(ClaimId, &Claim)> {
@@ -296,7 +314,13 @@ fn all_storage(cluster: &Cluster) -> Vec<Storage<'_>> {
     for (id, volume) in world.volumes() {
         if volume.exists() || had_files(id) {
             let claim = bound_claim(world, id, volume);
-            storage.push(Storage::Volume { id, volume, claim });
+            let nodes = directory_nodes(cluster, id).into_iter();
+            storage.extend(nodes.map(|node| Storage::Volume {
+                id,
+                volume,
+                claim,
+                node,
+            }));
         }
     }
     for (id, claim) in world.claims() {
@@ -306,6 +330,28 @@ fn all_storage(cluster: &Cluster) -> Vec<Storage<'_>> {
     }
     storage.extend(cluster.snapshots().map(Storage::Snapshot));
     storage
+}
+
+/// Returns the node of each disk that is drawn for a PV. A host path that several nodes can use is a
+/// separate directory on each, and gets a disk for each node that has the directory or a pod with
+/// the PV. Any other PV is one disk without a node.
+fn directory_nodes(cluster: &Cluster, id: VolumeId) -> Vec<Option<NodeId>> {
+    let has_user = |node: NodeId| {
+        cluster.world().pods().any(|(_, pod)| {
+            let mut volumes = pod.volumes.iter().flatten();
+            !has_ended(pod) && pod.node_id() == Some(node) && volumes.any(|other| *other == id)
+        })
+    };
+    let host_nodes = cluster.host_nodes(id);
+    let nodes: Vec<_> = host_nodes
+        .iter()
+        .filter(|node| cluster.contents_on(id, Some(**node)).is_some() || has_user(**node))
+        .map(|node| Some(*node))
+        .collect();
+    if host_nodes.len() < 2 || nodes.is_empty() {
+        return vec![None];
+    }
+    nodes
 }
 
 /// Returns the PVC that a PV refers to, if it still exists and refers back.

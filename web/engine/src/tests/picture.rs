@@ -1,7 +1,7 @@
 //! The steps that a change plays, and what the picture shows and leaves out.
 
 use super::*;
-use tsunagu_protocol::picture::{Look, Picture, Pod, Span, Wire};
+use tsunagu_protocol::picture::{Look, Picture, Pod, Span, Transfer, Wire};
 
 const TAINT: &str = "kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute";
 
@@ -256,4 +256,39 @@ fn the_picture_leaves_out_what_is_idle_or_normal() {
     assert_eq!(nodes(picture), ["node-a", "node-c cordoned"]);
     assert_eq!(visible(&picture.machines[1].zone.label), "zone-2");
     assert_eq!(nodes(&first_screen("empty")).len(), 3);
+}
+
+#[test]
+fn a_host_path_is_a_separate_disk_on_each_node() {
+    let manifests = "{apiVersion: v1, kind: PersistentVolume, metadata: {name: pages}, spec: \
+        {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /mnt/pages}}}\n\
+        ---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: pages}, spec: \
+        {storageClassName: \"\", accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}";
+    let pod_on = |node: &str| {
+        run(&format!(
+            "echo '{{apiVersion: v1, kind: Pod, metadata: {{name: {node}}}, spec: {{nodeName: {node}, \
+             containers: [{{name: a, image: nginx, volumeMounts: [{{name: v, mountPath: /v}}]}}], \
+             volumes: [{{name: v, persistentVolumeClaim: {{claimName: pages}}}}]}}}}' | k apply -f -"
+        ))
+    };
+    let changes = [
+        run(&format!("echo '---\n{manifests}' | k apply -f -")),
+        pod_on("node-a"),
+        pod_on("node-b"),
+        run("k exec node-b -- sh -c 'echo hello > /v/index.html'"),
+    ];
+    let picture = play("empty", changes).view.picture.clone();
+
+    let disks = picture.disks.iter();
+    let disks: Vec<_> = disks
+        .map(|disk| (&*disk.name, disk.lines.join("")))
+        .collect();
+    let expected = [("pages on node-a", ""), ("pages on node-b", "hello")];
+    assert_eq!(disks, expected.map(|(name, text)| (name, text.to_owned())));
+
+    let slots = picture.machines.iter().flat_map(|machine| &machine.slots);
+    let wires: Vec<_> = slots.map(|slot| &slot.wires[..]).collect();
+    let connected = Some(Wire::Connected);
+    assert_eq!(wires, [[connected, None], [None, connected]]);
+    assert_eq!(picture.transfers, [(1, 1, Transfer::Write)]);
 }

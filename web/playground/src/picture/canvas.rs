@@ -138,7 +138,7 @@ impl Canvas<'_> {
             disk.is_active.then_some("active"),
         );
         html! {
-            <div {class} data-volume={disk.volume.map(|it| it.to_string())}>
+            <div {class} data-disk={disk.id.to_string()}>
                 { for disk.facts.iter().map(|it| self.object("facts", it, None)) }
                 <FileDisk lang={self.lang} volume={disk.exists.then(|| name.clone())} absent={&name} {file} />
                 { disk.usage.map(|percent| self.usage(percent)) }
