@@ -205,6 +205,14 @@ impl Api<'_> {
 
 /// Changing and deleting. A write that would change nothing is left out.
 impl Api<'_> {
+    /// Returns why the API server would reject a new version of an object, if it would.
+    pub(super) fn update_rejection(&self, key: &Key, manifest: Value) -> Option<Rejection> {
+        match self.store.check_update(key, manifest).err()? {
+            Error::Failed(message) => Some(Rejection::Server(without_prefix(&message).into())),
+            _ => None,
+        }
+    }
+
     /// Replaces one field of the metadata. Null removes it.
     pub(super) fn set(&mut self, key: &Key, pointer: &str, value: impl Into<Value>) {
         self.store.set(key, [(pointer, value.into())]);

@@ -12,8 +12,8 @@ pub(crate) use revisions::update_revision;
 
 use super::api::{Api, Rejection};
 use super::ownership::adopt_and_release_if;
-use crate::json::{JsonExt, non_empty, non_zero};
-use crate::objects::{PodExt, PodSpecExt, ResourceExt, WorkloadExt, pod, workload};
+use crate::json::{JsonExt, non_zero};
+use crate::objects::{PodExt, ResourceExt, WorkloadExt, pod, workload};
 use crate::store::{Key, Kind, Object};
 use revisions::is_at;
 use serde_json::{Value, json};
@@ -40,7 +40,7 @@ struct StatefulSetSync<'a, 'b> {
     is_ordered: bool,
 }
 
-/// Why a replica was not created. It is displayed as the end of the event about that.
+/// Why a replica was not created or updated. It is displayed as the end of the event about that.
 enum ReplicaError {
     ClaimTerminating(Key),
     ClaimRejected(Key, Rejection),
@@ -86,15 +86,7 @@ pub(crate) fn replica(set: &Object, revision: &Object, ordinal: u64) -> Value {
     pod.set(pod::HOSTNAME, name);
     pod.set(pod::SUBDOMAIN, (!service.is_empty()).then_some(service));
 
-    // A claim template replaces a volume with its name.
-    let mut volumes = claims::volumes(set, ordinal);
-    for volume in pod.spec().volumes() {
-        if volumes.iter().all(|other| other["name"] != volume["name"]) {
-            volumes.push(volume.clone());
-        }
-    }
-    pod.set(pod::VOLUMES, non_empty(volumes));
-    pod
+    claims::with_volumes(pod, set, ordinal)
 }
 
 fn pod_name(set: &Object, ordinal: u64) -> String {
@@ -133,8 +125,10 @@ impl<'a, 'b> StatefulSetSync<'a, 'b> {
         })
     }
 
-    /// Creates the missing replicas, lowest first. Returns `false` if it has to wait for one.
+    /// Creates the missing replicas, lowest first. Returns `false` if it has to wait for one, or
+    /// has failed to update one.
     fn scale_up(&mut self) -> bool {
+        let mut has_failed = false;
         for ordinal in self.ordinals.clone() {
             match self.pods.get(&ordinal).cloned() {
                 None => self.create_replica(ordinal),
@@ -150,8 +144,12 @@ impl<'a, 'b> StatefulSetSync<'a, 'b> {
             if self.is_ordered && !self.is_available(ordinal) {
                 return false;
             }
+            has_failed |= !self.update_storage(ordinal);
+            if self.is_ordered && has_failed {
+                return false;
+            }
         }
-        true
+        !has_failed
     }
 
     /// Deletes the surplus replicas, highest first. Returns `false` if it has to wait for one.

@@ -7,13 +7,35 @@
 
 use super::{ReplicaError, StatefulSetSync, pod_name};
 use crate::controllers::ownership::replace_owners;
-use crate::json::JsonExt;
-use crate::objects::{ResourceExt, WorkloadExt, meta};
+use crate::json::{JsonExt, non_empty};
+use crate::objects::{PodSpecExt, ResourceExt, WorkloadExt, meta, pod};
 use crate::store::{Key, Kind, Object};
 use serde_json::{Value, json};
 
+/// Gives the pod of a replica the volumes for its PVCs. Each replaces any volume with its name.
+pub(super) fn with_volumes(mut pod: Value, set: &Object, ordinal: u64) -> Value {
+    let mut volumes = volumes(set, ordinal);
+    for volume in pod.spec().volumes() {
+        if volumes.iter().all(|other| other["name"] != volume["name"]) {
+            volumes.push(volume.clone());
+        }
+    }
+    pod.set(pod::VOLUMES, non_empty(volumes));
+    pod
+}
+
+/// Returns whether the pod of a replica has the volume for each of its PVCs (`storageMatches`).
+fn has_volumes(pod: &Object, set: &Object, ordinal: u64) -> bool {
+    volumes(set, ordinal).iter().all(|wanted| {
+        let mut own = pod.spec().volumes().iter();
+        own.any(|own| {
+            own["name"] == wanted["name"] && pod::claim_name(own) == pod::claim_name(wanted)
+        })
+    })
+}
+
 /// Returns the volumes with which the pod of a replica uses its PVCs.
-pub(super) fn volumes(set: &Object, ordinal: u64) -> Vec<Value> {
+fn volumes(set: &Object, ordinal: u64) -> Vec<Value> {
     let to_volume = |(key, template): (Key, &Value)| {
         let source = json!({"claimName": &*key.name});
         json!({"name": template.at(meta::NAME), "persistentVolumeClaim": source})
@@ -34,6 +56,33 @@ impl StatefulSetSync<'_, '_> {
             }
         }
         Ok(())
+    }
+
+    /// Tries to give an adopted pod the PVCs that it lacks, and returns `false` if it lacks any. The
+    /// API server never lets the volumes of a pod change, so somebody has to delete that pod.
+    pub(super) fn update_storage(&mut self, ordinal: u64) -> bool {
+        let set = self.set;
+        // This sync may have adopted the pod, and an update needs its latest version.
+        let found = self.pods.get(&ordinal);
+        let pod = found.and_then(|pod| self.api.get(&pod.key)).cloned();
+        let Some(pod) = pod.filter(|pod| !has_volumes(pod, set, ordinal)) else {
+            return true;
+        };
+
+        let error = match self.create_claims(ordinal) {
+            Err(error) => error,
+            Ok(()) => {
+                let manifest = with_volumes(Value::clone(&pod), set, ordinal);
+                let Some(rejection) = self.api.update_rejection(&pod.key, manifest) else {
+                    return true;
+                };
+                ReplicaError::PodRejected(rejection)
+            }
+        };
+        let (name, owner) = (&pod.key.name, &set.key.name);
+        let message = format!("update Pod {name} in StatefulSet {owner} failed error: {error}");
+        self.api.warn(&set.key, "FailedUpdate", message);
+        false
     }
 
     /// Makes the PVCs of an existing replica dependents of the object with which they are to be
