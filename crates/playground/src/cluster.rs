@@ -17,6 +17,7 @@ mod fields;
 mod forward;
 mod import;
 mod inspect;
+mod invariants;
 mod machines;
 mod mirror;
 mod obstacles;
@@ -58,6 +59,8 @@ pub const STORAGE_CLASSES: &str = include_str!("cluster/classes.yaml");
 
 /// The namespaces with which it starts.
 const NAMESPACES: [&str; 4] = ["default", "kube-node-lease", "kube-public", "kube-system"];
+/// The source of the events of the PV controller.
+const PV_CONTROLLER: &str = "persistentvolume-controller";
 
 /// A simulated cluster, with its objects, its files and its past events.
 #[derive(Clone)]
@@ -176,8 +179,8 @@ impl Cluster {
         self.runtime.is_destroyed(id)
     }
 
-    /// Returns the root directory of the storage behind a PV, even if it is destroyed. For a host
-    /// path, it is the first one that a node has.
+    /// Returns the root directory of the storage behind a PV, even if it is destroyed. Of the
+    /// directories of a host path, it is the first that has files.
     #[must_use]
     pub fn contents(&self, id: VolumeId) -> Option<&Inode> {
         self.runtime.contents(&self.model, id)

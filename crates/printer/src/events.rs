@@ -48,6 +48,7 @@ pub(crate) fn to_event_rows(world: &World, event: &Event) -> Vec<EventRow> {
     if let Some(pod) = event.refs.pod.and_then(|id| world.pod(id)) {
         source.add_pod_events(pod, &mut Recorder::for_pod(&mut rows, event.at, pod));
     }
+    source.add_readiness_event(&mut rows);
     source.add_node_events(&mut rows);
     if let Some(claim) = event.refs.claim.and_then(|id| world.claim(id)) {
         let mut recorder = Recorder {
@@ -81,6 +82,22 @@ impl<'a> Recorder<'a> {
             kind: POD_KIND,
             namespace: pod.spec.namespace.as_str(),
             name: pod.name.as_str(),
+        }
+    }
+
+    /// The events of cluster-scoped objects are stored in the default namespace.
+    fn for_cluster_scoped(
+        rows: &'a mut Vec<EventRow>,
+        at: Millis,
+        kind: &'static str,
+        name: &'a str,
+    ) -> Self {
+        Recorder {
+            rows,
+            at,
+            kind,
+            namespace: "default",
+            name,
         }
     }
 
@@ -174,6 +191,19 @@ impl Source<'_> {
             }
             _ => {}
         }
+    }
+
+    /// Adds the event for a node that has stopped or started reporting its status.
+    fn add_readiness_event(&self, rows: &mut Vec<EventRow>) {
+        let (reason, from) = match self.event.kind {
+            EventKind::NodeUnreachable => ("NodeNotReady", NODE_CONTROLLER),
+            EventKind::NodeReady => ("NodeReady", KUBELET),
+            _ => return,
+        };
+        let node = self.node_name(self.event.refs.node);
+        let message = format!("Node {node} status is now: {reason}");
+        Recorder::for_cluster_scoped(rows, self.event.at, "Node", node)
+            .record(NORMAL, reason, from, message);
     }
 
     /// Adds the attach and `NodeNotReady` events, which are recorded on every affected pod on the
@@ -334,14 +364,7 @@ impl Source<'_> {
         {
             let name = volume.spec.name.as_str();
             let node = self.node_name(refs.other_node);
-            let mut recorder = Recorder {
-                rows,
-                at: self.event.at,
-                kind: VOLUME_KIND,
-                // The events of cluster-scoped objects are stored in the default namespace.
-                namespace: "default",
-                name,
-            };
+            let mut recorder = Recorder::for_cluster_scoped(rows, self.event.at, VOLUME_KIND, name);
             let (from, message) = match rule {
                 // Only a finalizer delays such a PV, and no provisioner tries to delete its volume.
                 _ if volume.spec.reclaim_policy == ReclaimPolicy::Retain => return,

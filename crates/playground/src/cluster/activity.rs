@@ -1,6 +1,8 @@
 //! Keeps track of what users have done, for the controllers, for `kubectl get --watch` and for undo.
 
 use super::Cluster;
+use crate::json::JsonExt;
+use crate::objects::meta;
 use crate::placement::WORKSTATION;
 use crate::store::Change;
 
@@ -19,6 +21,8 @@ pub(crate) struct Activity {
     is_new_line: bool,
     /// The writes to the store since the start of the last command line that made a request.
     recent_writes: Vec<Change>,
+    /// The `resourceVersion` of each of those that is a user's update.
+    user_updates: Vec<String>,
 }
 
 impl Default for Activity {
@@ -30,6 +34,7 @@ impl Default for Activity {
             is_unseen: true,
             is_new_line: false,
             recent_writes: Vec::new(),
+            user_updates: Vec::new(),
         }
     }
 }
@@ -48,6 +53,7 @@ impl Activity {
     pub(crate) fn begin_request(&mut self) {
         if std::mem::take(&mut self.is_new_line) {
             self.recent_writes.clear();
+            self.user_updates.clear();
         }
         self.requests += 1;
         self.touch();
@@ -73,6 +79,19 @@ impl Activity {
     /// the time that a reader starts a watch, which would otherwise show nothing.
     pub(crate) fn recent_writes(&self) -> &[Change] {
         &self.recent_writes
+    }
+
+    /// Returns the [`Activity::recent_writes`] without the updates of users.
+    pub(super) fn controller_writes(&self) -> impl Iterator<Item = &Change> {
+        self.recent_writes.iter().filter(|write| {
+            let version = write.object.text(meta::RESOURCE_VERSION);
+            self.user_updates.iter().all(|other| other != version)
+        })
+    }
+
+    /// Must follow a user's update, which has given its object this `resourceVersion`.
+    pub(super) fn add_user_update(&mut self, version: u64) {
+        self.user_updates.push(version.to_string());
     }
 
     pub(super) fn add_writes(&mut self, writes: Vec<Change>) {

@@ -18,8 +18,7 @@
 //!
 //! | Pod | Owner | Copied |
 //! |---|---|---|
-//! | The PVCs, and what the scheduler reads | Store | Once, at creation |
-//! | `readOnly` | Store | Never. Only the runtime honors it, so the model counts every pod as a writer |
+//! | The PVCs with their `readOnly`, and what the scheduler reads | Store | Once, at creation |
 //! | Labels, controller | Store | At each change |
 //! | `spec.nodeName` | Model, unless the author sets it | When it is scheduled |
 //! | Deletion | Either can start it | At once. The mirror ends it when the model does, or the kubelet if a user's mount has held it up |
@@ -28,7 +27,8 @@
 //! | PVC | Owner | Copied |
 //! |---|---|---|
 //! | `spec` | Store | At creation. Of an update, the size, class and PV |
-//! | `spec.volumeName`, `spec.storageClassName` | Model, which starts with the author's | At each change |
+//! | `spec.volumeName` | Model, which starts with the author's | At each change |
+//! | `spec.storageClassName` | Store | The model gives the default class to a PVC that has none |
 //! | The annotation `selected-node` | Model | At each change |
 //! | The other annotations in [`claim`](crate::objects::claim) | The mirror | Added once, and never removed |
 //! | Deletion | Store | At once. The model's removal takes off `pvc-protection` |
@@ -36,10 +36,10 @@
 //!
 //! | PV | Owner | Copied |
 //! |---|---|---|
-//! | `spec` and labels | Store. The model prints a provisioned one once | At creation. Of an update, the size, modes, class, labels and reclaim policy. A new `nodeAffinity` is refused |
+//! | `spec` and labels | Store. The model prints a provisioned one once | At creation. Of an update, the size, modes, class, labels, mount option `ro` and reclaim policy. A new `nodeAffinity` is refused |
 //! | Its source, such as `spec.csi` | Store | Once, to the runtime. The model gets driver and handle |
 //! | `spec.claimRef`, `spec.capacity` | Model. A user's change is a command | At each change, but only a user or the recycler clears `claimRef` |
-//! | Deletion | Either can start it | At once. The model's removal takes off `pv-protection` |
+//! | Deletion | Either can start it | At once. [`protection`](super::protection) takes off the finalizers |
 //! | `status` | Model, but the [`recycler`](super::recycler) can fail it | At each change |
 //!
 //! VolumeAttachments, CSINodes and the `spec` and `status` of nodes are printed from the model. The
@@ -63,8 +63,8 @@ use std::ops::Deref;
 use std::rc::Rc;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    ClaimId, ClassId, Command, CsiDriver, Event, EventKind, Operation, PodId, Rejection, VolumeId,
-    World,
+    Actor, ClaimId, ClassId, Command, CsiDriver, Event, EventKind, Operation, PodId, Rejection,
+    VolumeId, World,
 };
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
@@ -137,6 +137,15 @@ impl LinkedWorld {
         let events = self.world.apply(command)?;
         self.unmirrored.extend(events.into_iter().filter(is_news));
         Ok(())
+    }
+
+    /// Applies a command in the name of a controller that the model lacks.
+    pub(super) fn notify_as(&mut self, actor: Actor, command: &Command) {
+        let first = self.unmirrored.len();
+        self.notify(command);
+        for event in &mut self.unmirrored[first..] {
+            event.actor = actor;
+        }
     }
 
     /// Applies a command that the model has no reason to reject.

@@ -11,14 +11,15 @@ mod volumes;
 
 pub(crate) use claims::is_custom_condition;
 
-use super::Cluster;
 use super::adapter::WorldDiff;
+use super::drivers::HOST_PATH_DELETER;
+use super::{Cluster, protection};
 use crate::json::JsonExt;
-use crate::objects::{ClassExt, ResourceExt, claim, pod};
+use crate::objects::{ClassExt, ResourceExt, claim, meta, pod};
 use crate::store::{DeleteOptions, Key, Kind, Notice, Store};
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::cell::OnceCell;
-use tsunagu_model::cluster::{Event, EventKind, Pod, PodId, World};
+use tsunagu_model::cluster::{Event, EventKind, Pod, PodId, Rule, World};
 use tsunagu_model::names::Name;
 use tsunagu_printer::Printer;
 use tsunagu_printer::yaml::event_manifests;
@@ -50,16 +51,17 @@ fn mirror_model(cluster: &mut Cluster) {
     volumes::mirror(cluster, &step);
     // A node names its volumes by their handles, which only their PVs have.
     nodes::mirror(cluster, &step);
+    attachments::mirror(cluster, &step);
+
+    // An event needs its object, and a pod without a grace period is removed in the same step.
+    for event in cluster.model.take_events().iter() {
+        apply_to_machines(cluster, event);
+        record(cluster, event);
+    }
     for (id, pod) in step.new.pods() {
         if step.old.and_then(|old| old.pod(id)) != Some(pod) {
             mirror_pod(cluster, id, pod);
         }
-    }
-    attachments::mirror(cluster, &step);
-
-    for event in cluster.model.take_events().iter() {
-        apply_to_machines(cluster, event);
-        record(cluster, event);
     }
 }
 
@@ -146,9 +148,16 @@ fn mirror_pod(cluster: &mut Cluster, id: PodId, pod: &Pod) {
 
 /// Carries out the events that destroy a disk or a node's processes. [`claims`] lets a disk grow.
 fn apply_to_machines(cluster: &mut Cluster, event: &Event) {
+    let keeps_files = |volume| {
+        let driver = cluster.model.driver_of(volume);
+        driver.is_some_and(|driver| driver.name.as_str() == HOST_PATH_DELETER)
+    };
     match (event.kind, event.refs.volume, event.refs.node) {
-        (EventKind::VolumeDeleted, Some(volume), _) => {
-            cluster.runtime.destroy(&cluster.model, volume)
+        (EventKind::VolumeDeleted, Some(volume), _) if !keeps_files(volume) => {
+            cluster.runtime.destroy(&cluster.model, volume);
+            if let Some(object) = cluster.model.volume_object(&cluster.store, volume) {
+                protection::release_from_provisioner(cluster, &object);
+            }
         }
         (EventKind::PoweredOff, _, Some(node)) => cluster.runtime.power_off(node),
         _ => {}
@@ -160,6 +169,9 @@ fn record(cluster: &mut Cluster, event: &Event) {
     // The kubelet reports these for each container.
     if matches!(event.kind, EventKind::Running | EventKind::Stopped) {
         return;
+    }
+    if event.kind == EventKind::VolumeNotDeleted && event.refs.rule == Some(Rule::NoDeleter) {
+        return volumes::record_failure(cluster, event);
     }
     let loss = claims::as_loss(cluster, event);
     for manifest in event_manifests(&cluster.model, loss.as_ref().unwrap_or(event)) {
@@ -174,8 +186,10 @@ fn record(cluster: &mut Cluster, event: &Event) {
             source: manifest.text("/source/component"),
             message: manifest.text("/message").into(),
         };
-        if notice.reason == "ExternalProvisioning" {
-            name_provisioner(&mut cluster.store, &key);
+        match notice.reason {
+            "ExternalProvisioning" => name_provisioner(&mut cluster.store, &key),
+            "TaintManagerEviction" => mark_disruption_target(&mut cluster.store, &key),
+            _ => {}
         }
         cluster.store.record(&key, notice);
     }
@@ -188,4 +202,20 @@ fn name_provisioner(store: &mut Store, key: &Key) {
         let annotations = [claim::PROVISIONER, claim::BETA_PROVISIONER];
         store.set(key, annotations.map(|field| (field, provisioner.clone())));
     }
+}
+
+/// Gives a pod the condition that the taint eviction controller adds before it deletes the pod.
+fn mark_disruption_target(store: &mut Store, key: &Key) {
+    let Some(object) = store.get(key).filter(|pod| !pod.is(pod::DISRUPTION_TARGET)) else {
+        return;
+    };
+    let condition = json!({
+        "type": pod::DISRUPTION_TARGET,
+        "status": "True",
+        "reason": "DeletionByTaintManager",
+        "message": "Taint manager: deleting due to NoExecute taint",
+    });
+    let condition = object.with_transition_time(condition, store.now);
+    let conditions = [object.conditions(), &[condition]].concat();
+    store.set(key, [(meta::CONDITIONS, conditions.into())]);
 }

@@ -1,7 +1,7 @@
 //! The controllers that keep a PVC while a pod uses it, and a PV while it is bound.
 //!
 //! The model decides when their finalizers come off. This module puts them on, and handles the other
-//! finalizers, which the model does not know. One on a PV keeps only the object, and not its volume.
+//! finalizers, such as those of a CSI driver, which the model does not know. One on a PV keeps only the object, and not its volume.
 //!
 //! Source: Kubernetes v1.34 `pvcprotection`, `pvprotection` and `modifyDeletionFinalizers` in
 //! `pkg/controller/volume`; `handleProtectionFinalizer` of the external-provisioner, and
@@ -11,7 +11,7 @@ use super::{Cluster, drivers};
 use crate::json::JsonExt;
 use crate::objects::volume::csi_source;
 use crate::objects::{PodExt, ResourceExt, VolumeExt, meta};
-use crate::store::{FOREGROUND, Key, Kind, ORPHAN, Object};
+use crate::store::{FOREGROUND, Key, Kind, ORPHAN, Object, Store};
 use tsunagu_model::cluster::Operation;
 
 pub(super) const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
@@ -35,12 +35,48 @@ pub(super) fn sync(cluster: &mut Cluster) {
     for claim in cluster.store.select(Kind::CLAIM, Object::is_terminating) {
         hold_if_needed(cluster, &claim);
     }
-    // Only a PV that was exported from a real cluster has the finalizers of its driver.
+    for volume in cluster.store.active(Kind::VOLUME) {
+        add_driver_finalizers(cluster, &volume);
+    }
     let has_others = |volume: &Object| volume.finalizers().iter().any(|it| it != VOLUME_PROTECTION);
     for volume in cluster.store.select(Kind::VOLUME, has_others) {
+        // The model keeps an unbound PV for as long as the finalizers of its driver do.
+        if volume.is_terminating() && volume.phase() != "Bound" {
+            cluster
+                .store
+                .remove_finalizer(&volume.key, VOLUME_PROTECTION);
+        }
         release_from_provisioner(cluster, &volume);
         release_from_attacher(cluster, &volume);
     }
+}
+
+/// Adds the finalizers with which the sidecars of a CSI driver keep a PV: the provisioner's if it
+/// will have to delete the volume, and the attacher's once the volume has been attached.
+fn add_driver_finalizers(cluster: &mut Cluster, volume: &Object) {
+    let Some(driver) = running_driver(cluster, volume) else {
+        return;
+    };
+    if volume.reclaim_policy() == "Delete" && volume.phase() == "Bound" {
+        cluster.store.add_finalizer(&volume.key, EXTERNAL_DELETION);
+    }
+    if has_attachment(&cluster.store, volume) {
+        cluster
+            .store
+            .add_finalizer(&volume.key, &attacher_finalizer(&driver));
+    }
+}
+
+/// Returns the CSI driver of a PV, if it has one that runs.
+fn running_driver(cluster: &Cluster, volume: &Object) -> Option<String> {
+    let driver = csi_source(volume.spec())?.text("/driver").to_owned();
+    drivers::runs_csi(&cluster.model, &driver).then_some(driver)
+}
+
+fn has_attachment(store: &Store, volume: &Object) -> bool {
+    store
+        .list(Kind::ATTACHMENT)
+        .any(|attachment| attachment.text("/spec/source/persistentVolumeName") == &*volume.key.name)
 }
 
 /// Returns the finalizer with which the external-attacher of a driver keeps an object.
@@ -77,7 +113,7 @@ fn hold_if_needed(cluster: &mut Cluster, claim: &Object) {
 
 /// Removes the finalizer of a PV's provisioner if its volume has been deleted, or is to be kept. As
 /// in a real cluster, it stays on a deleted PV with the policy `Delete` that was never Released.
-fn release_from_provisioner(cluster: &mut Cluster, volume: &Object) {
+pub(super) fn release_from_provisioner(cluster: &mut Cluster, volume: &Object) {
     let csi = csi_source(volume.spec());
     let driver = csi.as_ref().map(|csi| csi.text("/driver"));
     let Some(provisioner) = volume.provisioned_by().or(driver) else {
@@ -103,15 +139,13 @@ fn release_from_provisioner(cluster: &mut Cluster, volume: &Object) {
 
 /// Removes the finalizer of a deleted PV's attacher, once no VolumeAttachment names that PV.
 fn release_from_attacher(cluster: &mut Cluster, volume: &Object) {
-    let csi = csi_source(volume.spec()).unwrap_or_default();
-    let driver = csi.text("/driver");
-    let is_attached = cluster.store.list(Kind::ATTACHMENT).any(|attachment| {
-        attachment.text("/spec/source/persistentVolumeName") == &*volume.key.name
-    });
-    if volume.is_terminating() && !is_attached && drivers::runs_csi(&cluster.model, driver) {
+    if volume.is_terminating()
+        && !has_attachment(&cluster.store, volume)
+        && let Some(driver) = running_driver(cluster, volume)
+    {
         cluster
             .store
-            .remove_finalizer(&volume.key, &attacher_finalizer(driver));
+            .remove_finalizer(&volume.key, &attacher_finalizer(&driver));
     }
 }
 

@@ -4,8 +4,8 @@
 //!
 //! Not modeled: the pod that does the work, and the time that it takes.
 
-use super::Cluster;
 use super::protection::protects;
+use super::{Cluster, PV_CONTROLLER};
 use crate::json::JsonExt;
 use crate::objects::{PodExt, ResourceExt, VolumeExt, claim, meta, volume};
 use crate::runtime::check_nfs;
@@ -13,8 +13,6 @@ use crate::store::{Key, Kind, Notice, Object, Store};
 use serde_json::Value;
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{Command, VolumeId};
-
-const SOURCE: &str = "persistentvolume-controller";
 
 pub(super) fn sync(cluster: &mut Cluster) {
     for volume in cluster.store.select(Kind::VOLUME, is_due) {
@@ -58,7 +56,7 @@ fn recycle(cluster: &mut Cluster, id: VolumeId, volume: &Object) {
         ));
     }
     cluster.runtime.scrub(&cluster.model, id);
-    let notice = Notice::normal(SOURCE, "VolumeRecycled", "Volume recycled");
+    let notice = Notice::normal(PV_CONTROLLER, "VolumeRecycled", "Volume recycled");
     cluster.store.record(&volume.key, notice);
     unbind(cluster, id, volume);
 }
@@ -70,7 +68,10 @@ fn fail(store: &mut Store, key: &Key) {
         (meta::MESSAGE, message.into()),
     ];
     store.set(key, status);
-    store.record_once(key, Notice::warning(SOURCE, "VolumeFailedRecycle", message));
+    store.record_once(
+        key,
+        Notice::warning(PV_CONTROLLER, "VolumeFailedRecycle", message),
+    );
 }
 
 /// Makes a PV available again. One that its author has reserved for a PVC stays reserved.

@@ -13,6 +13,9 @@ pub(crate) const SUBDOMAIN: &str = "/spec/subdomain";
 pub(crate) const TOLERATIONS: &str = "/spec/tolerations";
 pub(crate) const VOLUMES: &str = "/spec/volumes";
 
+/// The type of the condition that says why a pod is being evicted.
+pub(crate) const DISRUPTION_TARGET: &str = "DisruptionTarget";
+
 /// The lists of containers in the spec of a pod, in the order in which they start.
 pub(crate) const CONTAINER_LISTS: [&str; 2] = ["initContainers", "containers"];
 

@@ -108,7 +108,7 @@ impl Exceptions {
     /// has one for each field.
     fn mask(&self, answer: &Answer) -> String {
         let mut text = match answer.object() {
-            Some(object) => field_lines("", &object),
+            Some(object) => field_lines("", &with_sorted_finalizers(object)),
             None => answer.output.clone(),
         };
         for (pattern, replacement) in &self.generated {
@@ -123,6 +123,13 @@ impl Exceptions {
             None => text,
         }
     }
+}
+
+fn with_sorted_finalizers(mut object: Value) -> Value {
+    if let Some(Value::Array(finalizers)) = object.pointer_mut("/metadata/finalizers") {
+        finalizers.sort_by_key(Value::to_string);
+    }
+    object
 }
 
 /// Returns a line such as `.spec.ports[].name: "http"` for each scalar and each empty collection.

@@ -24,10 +24,9 @@ leftOut:
       - '(Machine ID|System UUID|Boot ID|OS Image|Operating System|Architecture):'
       - '(Kernel|Container Runtime|Kube-Proxy) Version:'
       - '\.status\.(daemonEndpoints|nodeInfo\.\w+: "")'
-  # The finalizers of a provisioned PV for its provisioner and its attacher, and that of a
-  # VolumeAttributesClass, which no PVC can use here.
-  - of: ' (pv|volumeattributesclass) '
-    lines: ['Finalizer: external-', '\.metadata\.finalizers\[\]: "(external-|kubernetes.io/vac-)']
+  # The finalizer of a VolumeAttributesClass, which no PVC can use here.
+  - of: get volumeattributesclass
+    lines: ['\.metadata\.finalizers\[\]: "kubernetes.io/vac-']
   # What controllers note for themselves.
   - of: ' (pod|node|daemonset|controllerrevision|endpoints|endpointslice) '
     lines:
@@ -37,7 +36,7 @@ leftOut:
       - '.*(template.generation|kubernetes.io/ttl|last-change-trigger-time)'
   - of: get endpointslice
     lines: ['\.metadata\.generat(eName|ion)', '\.ports\[\]\.name: ""']
-  - of: get (controllerrevision|pod db-0)
+  - of: get (controllerrevision|pod \w+-0)
     lines: ['.*last-applied-configuration', '\.metadata\.generateName']
   - of: get event
     lines: ['\.involvedObject\.resourceVersion']
@@ -48,7 +47,9 @@ leftOut:
       - '\.status\.(collisionCount|fullyLabeledReplicas|terminating|uncountedTerminatedPods)'
       - '\.status\.conditions\[\]\.(lastProbeTime|observedGeneration|message: "")'
       - '\.status\.loadBalancer: \{\}'
-      - '\.spec\.taints\[\]\.timeAdded'
+  # The difference between two versions of a pod, which follows the refusal to update it.
+  - of: describe statefulset
+    lines: ['[-+@"{}]']
   # The condition that a Job has while its last pods stop.
   - of: get job
     lines: ['(.*conditions.*\n){4}.*type: "SuccessCriteriaMet"']
@@ -64,10 +65,15 @@ notComparable:
   # The lab's fake kubelets and drivers differ from real ones, and its nodes from the playground's.
   - of: ' pod '
     lines: ['Container ID:', '.*\.containerID:', '(Started|.*terminated\.startedAt):']
+  # The order of the finalizers depends on the sidecars. The JSON has them sorted, and is compared.
+  - of: describe pv
+    lines: ['Finalizers: .*external-']
   - of: get pv
     lines: ['\.spec\.claimRef\.resourceVersion']
   - of: ' node '
     lines: ['.*(kubernetes.io/arch|topology\.(\w+\.csi|gke)\.)', '(InternalIP|ephemeral-storage):', '\.status\.(addresses|\w+\.ephemeral-storage)']
+  - of: ' node '
+    lines: ['.*lab/power', '\.spec\.taints\[\]\.timeAdded']
   - of: ' csinode '
     lines: ['Allocatables:\nCount', '.*allocatable\.count']
   # Only the lab has the first of these drivers, and only the playground the others.
@@ -75,6 +81,9 @@ notComparable:
     lines:
       - '((few|ebs|pd|cinder)\.csi|disk\.csi\.azure).*\nNode ID.*(\nTopology Keys)?'
       - '.*"((few|ebs|pd|cinder)\.csi|disk\.csi\.azure).*\n.*nodeID.*(\n.*topologyKeys)?'
+  # The real event lacks the UID of its pod, so `describe` misses it. `get events` is compared.
+  - of: describe pod
+    lines: ['Normal TaintManagerEviction']
   # The playground creates a ReplicaSet empty and then scales it.
   - of: get replicaset
     lines: ['\.(metadata\.generation|status\.observedGeneration)']
@@ -99,7 +108,6 @@ generated:
   - [' +', ' ']
   # Each item of a list gets a line of its own, so that a rule can remove the first or all of them.
   - ['(?m)^(Labels|Annotations|Events):( <none>\n| |\nType Reason.*\n.*\n)', "$1:\n"]
-  - ['(?m)^Finalizers: \[(\S+) (\S+) ', "Finalizer: $1\nFinalizer: $2\nFinalizers: ["]
   - ['\w{3}, \d\d \w{3} 2\d{3} [\d:]{8} \+0000|2\d{3}-\d\d-\d\dT[\d:.]+Z', TIME]
   - ['(?m)^(Normal|Warning) (\w+) \w+( \(x\d+ over \w+\))?', '$1 $2']
   - ['(?m)(lasts |^Duration: |%\) )\d+[smh]\w*', '${1}AGE']

@@ -57,7 +57,7 @@ fn no_flag_vanishes_with_a_value_of_false() {
 
 #[test]
 fn every_verb_that_takes_files_gets_the_faulty_ones() -> Result<()> {
-    let tried = Session::read()?.verbs;
+    let tried = Session::read(super::EVERY_KIND)?.verbs;
     let is_tried = |verb: &String| tried.iter().any(|line| line.starts_with(verb));
     let untried: Vec<String> = accepted_flags("")
         .into_iter()

@@ -1,7 +1,8 @@
 //! Compares whole outputs of the playground with those of real kubectl on a real control plane.
 //!
-//! Both sides run the [`session`], and may differ only in the listed [`exceptions`]. The real side
-//! is recorded in `kubectl.txt`, so most of this needs no control plane. To record it again, run
+//! Both sides run each [`session`], and may differ only in the listed [`exceptions`]. The real side
+//! of `NAME.yaml` is recorded in `NAME.txt`, so most of this needs no control plane. To record it
+//! again, run
 //! `UPDATE_EXPECT=1 cargo test -p tsunagu-lab --test cluster_playground -- --ignored`.
 
 mod exceptions;
@@ -20,14 +21,20 @@ use tsunagu_lab::{Binaries, Lab};
 use tsunagu_manifests::json::parse_like_kubectl;
 use tsunagu_playground::Terminal;
 
-const RECORDING: &str = concat!(
-    env!("CARGO_MANIFEST_DIR"),
-    "/tests/cluster_playground/kubectl.txt"
-);
+/// The session with an object of every kind.
+const EVERY_KIND: &str = "session";
+/// The session in which a node, volumes and workloads have failed.
+const FAILURES: &str = "failures";
+/// A shell function that does in the lab what `sim power-off NODE` does in the playground.
+const SIM: &str = r#"sim() { kubectl annotate node "$2" "lab/power=${1#power-}"; }"#;
 
 #[test]
 fn playground_answers_as_recorded() -> Result<()> {
-    let (real, simulated) = (recorded()?, run_in_playground(&Session::read()?)?);
+    let (mut real, mut simulated) = (Vec::new(), Vec::new());
+    for name in [EVERY_KIND, FAILURES] {
+        real.extend(recorded(name)?);
+        simulated.extend(run_in_playground(&Session::read(name)?)?);
+    }
     let exceptions = Exceptions::read()?;
     assert_same(&real, &simulated, &exceptions);
     let unused = exceptions.unneeded(&real, &simulated);
@@ -38,16 +45,13 @@ fn playground_answers_as_recorded() -> Result<()> {
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn slow_playground_answers_as_a_real_cluster() -> Result<()> {
-    let session = Session::read()?;
-    let real = run_in_lab(&session)?;
-    if env::var_os("UPDATE_EXPECT").is_some() {
-        fs::write(
-            RECORDING,
-            String::from_iter(real.iter().map(Answer::to_string)),
-        )?;
-    }
-    assert_same(&real, &run_in_playground(&session)?, &Exceptions::read()?);
-    Ok(())
+    compare_with_lab(EVERY_KIND)
+}
+
+#[test]
+#[ignore = "needs a control plane: cargo xtask test cluster"]
+fn slow_playground_fails_as_a_real_cluster() -> Result<()> {
+    compare_with_lab(FAILURES)
 }
 
 #[test]
@@ -55,10 +59,24 @@ fn every_kind_is_compared() -> Result<()> {
     let kinds = Terminal::new(Lang::En).run("kubectl api-resources").text;
     let rows = kinds.lines().skip(1);
     let mut uncompared: BTreeSet<&str> = rows.filter_map(|row| row.rsplit(' ').next()).collect();
-    for object in recorded()?.iter().filter_map(Answer::object) {
+    for object in recorded(EVERY_KIND)?.iter().filter_map(Answer::object) {
         uncompared.remove(object["kind"].as_str().unwrap_or_default());
     }
-    assert_eq!(Vec::from_iter(uncompared), Session::read()?.other_kinds);
+    assert_eq!(
+        Vec::from_iter(uncompared),
+        Session::read(EVERY_KIND)?.other_kinds
+    );
+    Ok(())
+}
+
+fn compare_with_lab(name: &str) -> Result<()> {
+    let session = Session::read(name)?;
+    let real = run_in_lab(&session)?;
+    if env::var_os("UPDATE_EXPECT").is_some() {
+        let text = String::from_iter(real.iter().map(Answer::to_string));
+        fs::write(recording(name), text)?;
+    }
+    assert_same(&real, &run_in_playground(&session)?, &Exceptions::read()?);
     Ok(())
 }
 
@@ -84,13 +102,25 @@ fn assert_same(real: &[Answer], simulated: &[Answer], exceptions: &Exceptions) {
     );
 }
 
-fn recorded() -> Result<Vec<Answer>> {
-    Ok(Answer::parse_all(&fs::read_to_string(RECORDING)?))
+/// Returns the path of a file in the directory of this test.
+fn path(file: &str) -> String {
+    format!(
+        "{}/tests/cluster_playground/{file}",
+        env!("CARGO_MANIFEST_DIR")
+    )
+}
+
+fn recording(session: &str) -> String {
+    path(&format!("{session}.txt"))
+}
+
+fn recorded(session: &str) -> Result<Vec<Answer>> {
+    Ok(Answer::parse_all(&fs::read_to_string(recording(session))?))
 }
 
 fn run_in_playground(session: &Session) -> Result<Vec<Answer>> {
     let mut terminal = Terminal::new(Lang::En);
-    for (name, text) in session.files() {
+    for (name, text) in session.files()? {
         terminal.write_file(&name, &text);
     }
     session.run(|line| Ok(terminal.run(line).text))
@@ -100,11 +130,12 @@ fn run_in_lab(session: &Session) -> Result<Vec<Answer>> {
     let lab = Lab::like_playground(&Binaries::find()?)?;
     let directory = lab.kubeconfig().with_file_name("files");
     fs::create_dir(&directory)?;
-    for (name, text) in session.files() {
+    for (name, text) in session.files()? {
         fs::write(directory.join(name), text)?;
     }
     session.run(|line| {
-        let output = lab.shell(line)?.current_dir(&directory).output()?;
+        let script = format!("{SIM}; {line}");
+        let output = lab.shell(&script)?.current_dir(&directory).output()?;
         Ok(String::from_utf8(output.stdout)?)
     })
 }

@@ -3,19 +3,28 @@
 use anyhow::{Result, ensure};
 use serde::Deserialize;
 use serde_json::Value;
-use std::fmt;
+use std::{fmt, fs};
 
 /// A Deployment without pods, in which `NAME` stands for its name.
 const DEPLOYMENT: &str = "---\n{apiVersion: apps/v1, kind: Deployment, metadata: {name: NAME}, \
     spec: {replicas: 0, selector: {matchLabels: {app: NAME}}, template: {metadata: {labels: \
     {app: NAME}}, spec: {containers: [{name: main, image: nginx}]}}}}\n";
 
-/// `session.yaml`, which documents the fields.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields, rename_all = "camelCase")]
+/// The manifests that the sessions apply.
+const MANIFESTS: [&str; 4] = [
+    "objects.yaml",
+    "unschedulable.yaml",
+    "failing.yaml",
+    "second-template.yaml",
+];
+
+/// A file such as `session.yaml`, which documents the fields.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub(crate) struct Session {
     setup: Vec<String>,
     objects: Vec<String>,
+    commands: Vec<String>,
     pub(crate) other_kinds: Vec<String>,
     faults: Vec<(String, String)>,
     pub(crate) verbs: Vec<String>,
@@ -28,27 +37,23 @@ pub(crate) struct Answer {
 }
 
 impl Session {
-    pub(crate) fn read() -> Result<Session> {
-        super::parse_yaml(include_str!("session.yaml"))
+    pub(crate) fn read(name: &str) -> Result<Session> {
+        super::parse_yaml(&fs::read_to_string(super::path(&format!("{name}.yaml")))?)
     }
 
     /// Returns the name and the text of each file that the commands read.
-    pub(crate) fn files(&self) -> Vec<(String, String)> {
+    pub(crate) fn files(&self) -> Result<Vec<(String, String)>> {
         let [first, second, third] =
             ["first", "second", "third"].map(|name| DEPLOYMENT.replace("NAME", name));
-        let mut files = vec![
-            ("objects.yaml".into(), include_str!("objects.yaml").into()),
-            (
-                "unschedulable.yaml".into(),
-                include_str!("unschedulable.yaml").into(),
-            ),
-            ("good.yaml".into(), format!("{first}{third}")),
-        ];
+        let mut files = vec![("good.yaml".into(), format!("{first}{third}"))];
+        for name in MANIFESTS {
+            files.push((name.into(), fs::read_to_string(super::path(name))?));
+        }
         for (index, (old, new)) in self.faults.iter().enumerate() {
             let faulty = second.replacen(old, new, 1);
             files.push((faulty_file(index), format!("{first}{faulty}{third}")));
         }
-        files
+        Ok(files)
     }
 
     /// Gives each line to a `shell`, which returns its output.
@@ -67,6 +72,10 @@ impl Session {
                 let output = compact(shell(&format!("{command} 2>/dev/null"))?);
                 answers.push(Answer { command, output });
             }
+        }
+        for command in self.commands.iter().cloned() {
+            let output = shell(&format!("{command} 2>&1; echo $?"))?;
+            answers.push(Answer { command, output });
         }
         for verb in &self.verbs {
             for file in (0..self.faults.len())

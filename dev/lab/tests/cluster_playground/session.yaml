@@ -84,6 +84,9 @@ objects:
   - rolebinding reader
   - clusterrolebinding reader
 
+# Their exit codes and all that they print are compared.
+commands: []
+
 # The kinds that the lab does not serve, or that only a scenario has.
 otherKinds: [CustomResourceDefinition, RuntimeClass, VolumeSnapshot, VolumeSnapshotClass, VolumeSnapshotContent]
 

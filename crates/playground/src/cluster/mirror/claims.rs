@@ -4,7 +4,7 @@ use super::{ModelStep, fields_of, release};
 use crate::cluster::Cluster;
 use crate::cluster::protection::CLAIM_PROTECTION;
 use crate::json::{JsonExt, non_empty};
-use crate::objects::{ClaimExt, ResourceExt, claim, meta};
+use crate::objects::{ClaimExt, ResourceExt, StorageExt, claim, meta};
 use crate::store::{DeleteOptions, Kind, Object};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -70,12 +70,11 @@ fn mirror_claim(cluster: &mut Cluster, step: &ModelStep<'_>, id: ClaimId, claim:
 
     let mut printed = step.print(Kind::CLAIM, &object.key.namespace, &claim.spec.name);
     complete_status(&mut printed, &object, claim, step.new);
-    let owned = [
-        claim::SELECTED_NODE,
-        claim::CLASS_NAME,
-        claim::VOLUME_NAME,
-        meta::STATUS,
-    ];
+    let mut owned = vec![claim::SELECTED_NODE, claim::VOLUME_NAME, meta::STATUS];
+    // A class that the deprecated annotation names never reaches the spec.
+    if object.class_name().is_none() {
+        owned.push(claim::CLASS_NAME);
+    }
     let mut fields = fields_of(&printed, &owned);
     // These two are never removed.
     if let Some(completed) = printed.at(claim::BIND_COMPLETED).as_str() {

@@ -2,12 +2,12 @@
 
 use super::{ModelStep, fields_of, release};
 use crate::cluster::protection::VOLUME_PROTECTION;
-use crate::cluster::{Cluster, platforms, provisioner, snapshots};
+use crate::cluster::{Cluster, PV_CONTROLLER, platforms, provisioner, snapshots};
 use crate::json::JsonExt;
 use crate::objects::{ResourceExt, VolumeExt, claim, meta, volume};
-use crate::store::{DeleteOptions, Kind, Object};
+use crate::store::{DeleteOptions, Kind, Notice, Object};
 use serde_json::{Value, json};
-use tsunagu_model::cluster::{Volume, VolumeId};
+use tsunagu_model::cluster::{Event, Volume, VolumeId};
 use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml::timestamp;
 
@@ -36,6 +36,12 @@ fn mirror_volume(cluster: &mut Cluster, id: VolumeId, volume: &Volume, printed: 
         None => return,
     };
     if !volume.exists() {
+        // The model can release and remove a PV in one step, and a finalizer may keep the object.
+        if object.phase() == "Bound" {
+            cluster
+                .store
+                .set(&object.key, [(meta::PHASE, "Released".into())]);
+        }
         return release(&mut cluster.store, &object.key, VOLUME_PROTECTION);
     }
     if volume.deletion_requested_at.is_some() {
@@ -79,6 +85,12 @@ fn add_storage(cluster: &mut Cluster, id: VolumeId, object: &Object, claim: Opti
 
 fn size_and_status(mut printed: Value, object: &Object, now: Millis) -> Vec<(&'static str, Value)> {
     const PHASE_SINCE: &str = "/status/lastPhaseTransitionTime";
+    if printed.phase() == "Failed" {
+        match deletion_error(object) {
+            Some(message) => printed.set(meta::MESSAGE, message),
+            None => printed.set(meta::PHASE, "Released"),
+        }
+    }
     // The controller never writes the reason, and the message only with a new phase.
     printed.set_default(meta::REASON, object.at(meta::REASON).clone());
     if printed.phase() == object.phase() {
@@ -87,6 +99,41 @@ fn size_and_status(mut printed: Value, object: &Object, now: Millis) -> Vec<(&'s
     }
     printed.set_default(PHASE_SINCE, timestamp(now));
     fields_of(&printed, &[volume::CAPACITY, meta::STATUS])
+}
+
+/// Records the event of a PV whose volume nothing in the model can delete.
+pub(super) fn record_failure(cluster: &mut Cluster, event: &Event) {
+    if let Some(id) = event.refs.volume
+        && let Some(object) = cluster.model.volume_object(&cluster.store, id)
+        && let Some(message) = deletion_error(&object)
+    {
+        let notice = Notice::warning(PV_CONTROLLER, "VolumeFailedDelete", message);
+        cluster.store.record(&object.key, notice);
+    }
+}
+
+/// Returns why the PV controller cannot delete the volume of a PV. It does not try if that is up to
+/// an external provisioner, so such a PV stays Released even if its provisioner does not run.
+///
+/// Source: `findDeletablePlugin` in `pkg/controller/volume/persistentvolume`.
+fn deletion_error(volume: &Object) -> Option<String> {
+    if volume.csi_driver().is_some() || volume.provisioned_by().is_some() {
+        return None;
+    }
+    if let Some(path) = volume.at("/spec/hostPath/path").as_str() {
+        return Some(format!(
+            "host_path deleter only supports /tmp/.+ but received provided {path}"
+        ));
+    }
+    let cause = if volume.spec()["nfs"].is_object() {
+        "no deletable volume plugin matched"
+    } else {
+        "no volume plugin matched"
+    };
+    let name = &volume.key.name;
+    Some(format!(
+        "error getting deleter volume plugin for volume \"{name}\": {cause}"
+    ))
 }
 
 /// Returns whether a PV has the complete reference to a PVC, as the controller writes it.

@@ -18,7 +18,7 @@ pub(super) fn prepare_creation(cluster: &mut Cluster, volume: &Object) -> Result
     let mut spec = convert::volume(volume);
     // Kubernetes itself can delete a host path, but only this kind.
     if volume.text("/spec/hostPath/path").starts_with("/tmp/") {
-        spec.driver = Name::new_unchecked("kubernetes.io/host-path");
+        spec.driver = Name::new_unchecked(drivers::HOST_PATH_DELETER);
         let driver = CsiDriver::file(spec.driver.clone());
         cluster.model.install_driver(driver);
     }

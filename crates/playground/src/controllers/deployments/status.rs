@@ -46,8 +46,13 @@ impl Rollout<'_, '_> {
             Some(progress) => self.progressing_condition(progress),
             None => self.last_progress().clone(),
         };
-        let own = [self.available_condition(), progressing]
+        let mut own = [self.available_condition(), progressing]
             .map(|condition| deployment.with_transition_time(condition, self.api.now));
+        // A condition that changes moves to the end of the list.
+        own.sort_by_key(|new| {
+            let position = deployment.conditions().iter().position(|old| old == new);
+            position.unwrap_or(usize::MAX)
+        });
         // The only condition of a ReplicaSet is `ReplicaFailure`.
         let failure = self.sets().flat_map(|set| set.conditions()).last();
         status["conditions"] = own.into_iter().chain(failure.cloned()).collect();

@@ -13,6 +13,7 @@ use crate::kubectl::args::{Drain, Nodes, Targets};
 use crate::objects::{PodExt, PodSpecExt, ResourceExt, meta, node};
 use crate::store::{Key, Kind, Object};
 use serde_json::Value;
+use std::collections::BTreeMap;
 use tsunagu_model::cluster::{Command, DisruptionBudget, DrainBlocker, PodId};
 
 /// A pod that a drain is waiting for.
@@ -38,9 +39,24 @@ impl Kubectl<'_, '_> {
     pub(super) fn drain(&mut self, args: &Drain) -> Result {
         let nodes = self.select_nodes(&args.nodes)?;
         self.set_cordoned(&nodes, true)?;
-        for node in &nodes {
-            let result = self.drain_node(&node.key, args);
+        let (mut pending, mut all_obstacles) = (Vec::new(), Vec::new());
+        for Object { key, .. } in &nodes {
+            let pods = self.cluster.store.select(Kind::POD, |pod| {
+                pod.node_name() == Some(&*key.name) && !pod.is_controlled_by(Kind::NODE)
+            });
+            let obstacles = obstacles(&pods, args);
+            let result = if obstacles.is_empty() {
+                self.drain_node(key, pods, args)
+            } else {
+                pending.push(format!(" {}", key.name));
+                Err(refusal(key, &obstacles))
+            };
             self.tolerate(result)?;
+            all_obstacles.extend(obstacles);
+        }
+        if !pending.is_empty() {
+            self.warn("There are pending nodes to be drained:");
+            self.warn([pending, all_obstacles].concat().join("\n"));
         }
         Ok(())
     }
@@ -81,21 +97,8 @@ impl Kubectl<'_, '_> {
         Ok(())
     }
 
-    /// Evicts the pods of a node, except for static pods and those of DaemonSets.
-    fn drain_node(&mut self, key: &Key, args: &Drain) -> Result {
-        let pods = self.cluster.store.select(Kind::POD, |pod| {
-            pod.node_name() == Some(&*key.name) && !pod.is_controlled_by(Kind::NODE)
-        });
-        for pod in &pods {
-            if let Some(reason) = missing_flag(pod, args) {
-                return Err(Error::client(format!(
-                    "unable to drain node \"{}\" due to error: cannot delete {reason}: {}",
-                    key.name,
-                    namespaced_name(pod)
-                )));
-            }
-        }
-
+    /// Evicts these pods of a node, except for those of DaemonSets.
+    fn drain_node(&mut self, key: &Key, pods: Vec<Object>, args: &Drain) -> Result {
         let (daemons, others): (Vec<_>, Vec<_>) = pods
             .into_iter()
             .partition(|pod| pod.is_controlled_by(Kind::DAEMON_SET));
@@ -184,7 +187,37 @@ impl Kubectl<'_, '_> {
     }
 }
 
-/// Returns why a pod stops the drain, if it needs a flag that was not given.
+/// Returns a message for each flag that the pods of a node need, with the pods that need it.
+fn obstacles(pods: &[Object], args: &Drain) -> Vec<String> {
+    let mut by_reason: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    for pod in pods {
+        if let Some(reason) = missing_flag(pod, args) {
+            by_reason
+                .entry(reason)
+                .or_default()
+                .push(namespaced_name(pod));
+        }
+    }
+    by_reason
+        .into_iter()
+        .map(|(reason, names)| format!("cannot delete {reason}: {}", names.join(", ")))
+        .collect()
+}
+
+/// Returns the error for a node with at least one of these [`obstacles`].
+fn refusal(node: &Key, obstacles: &[String]) -> Error {
+    let cause = match obstacles {
+        [only] => only.clone(),
+        several => format!("[{}]", several.join(", ")),
+    };
+    Error::client(format!(
+        "unable to drain node \"{}\" due to error: {cause}, continuing command...",
+        node.name
+    ))
+}
+
+/// Returns why a pod stops the drain, if it needs a flag that was not given. kubectl checks for the
+/// flags in this order, and names only the first that each pod needs.
 fn missing_flag(pod: &Object, args: &Drain) -> Option<&'static str> {
     let is_empty_dir = |volume: &Value| !volume["emptyDir"].is_null();
     if pod.is_finished() {
@@ -192,10 +225,11 @@ fn missing_flag(pod: &Object, args: &Drain) -> Option<&'static str> {
     } else if pod.is_controlled_by(Kind::DAEMON_SET) {
         let reason = "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)";
         (!args.ignore_daemonsets).then_some(reason)
-    } else if !args.force && pod.at(meta::OWNER_REFERENCES).is_null() {
-        Some("Pods that declare no controller (use --force to override)")
     } else if !args.delete_emptydir_data && pod.spec().volumes().iter().any(is_empty_dir) {
         Some("Pods with local storage (use --delete-emptydir-data to override)")
+    } else if !args.force && pod.at(meta::OWNER_REFERENCES).is_null() {
+        // kubectl 1.34 says "cannot delete" twice.
+        Some("cannot delete Pods that declare no controller (use --force to override)")
     } else {
         None
     }

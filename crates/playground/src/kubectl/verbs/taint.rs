@@ -9,6 +9,7 @@ use crate::kubectl::Kubectl;
 use crate::kubectl::args::Changes;
 use crate::store::{Key, Kind};
 use tsunagu_manifests::request::TaintChange;
+use tsunagu_model::cluster::Command;
 
 impl Kubectl<'_, '_> {
     pub(super) fn taint(&mut self, mut args: Changes) -> Result {
@@ -29,7 +30,10 @@ impl Kubectl<'_, '_> {
         for change in changes {
             let change = TaintChange::parse(change)?;
             for command in change.commands(cluster.world(), id, args.overwrite)? {
-                cluster.execute(key, &command)?;
+                match command {
+                    Command::DeletePod(pod) => cluster.evict_for_taint(pod),
+                    _ => cluster.execute(key, &command)?,
+                }
             }
         }
         *self.cluster = cluster;

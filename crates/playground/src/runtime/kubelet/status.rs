@@ -1,6 +1,6 @@
 //! Tells the store and the model what the containers of a pod are doing.
 //!
-//! This is the only writer of a pod's status. It therefore also sets what the scheduler, the node
+//! Apart from the condition `DisruptionTarget`, this is the only writer of a pod's status. It therefore also sets what the scheduler, the node
 //! lifecycle controller and the pod garbage collector would.
 //!
 //! Source: Kubernetes v1.34 `generateAPIPodStatus` in `pkg/kubelet/kubelet_pods.go`, and
@@ -8,7 +8,7 @@
 
 use super::{PodSandbox, PodSync};
 use crate::json::{JsonExt, non_empty};
-use crate::objects::{PodSpecExt, ResourceExt, meta};
+use crate::objects::{PodSpecExt, ResourceExt, meta, pod};
 use crate::runtime::container::{Container, State};
 use crate::runtime::network::{node_address, pod_address};
 use serde_json::{Value, json};
@@ -217,16 +217,20 @@ impl PodSync<'_> {
         };
         let mut scheduled = condition("PodScheduled", true);
         scheduled.set("/lastTransitionTime", timestamp(scheduled_at));
-        json!([
-            condition(
-                "PodReadyToStartContainers",
-                self.has_volumes() && !self.pod.is_finished()
-            ),
+        // A machine that is off has lost the sandbox, but cannot report that.
+        const SANDBOX_READY: &str = "PodReadyToStartContainers";
+        let has_sandbox = (self.has_volumes() && !self.pod.is_finished())
+            || (!self.is_connected() && self.object.is(SANDBOX_READY));
+        let own = [
+            condition(SANDBOX_READY, has_sandbox),
             condition("Initialized", is_initialized),
             readiness("Ready", is_ready),
             readiness("ContainersReady", are_ready),
             scheduled,
-        ])
+        ];
+        let others = self.object.conditions().iter();
+        let disruption = others.filter(|other| other["type"] == pod::DISRUPTION_TARGET);
+        own.into_iter().chain(disruption.cloned()).collect()
     }
 
     /// Returns null until the scheduler has failed to place the pod.
