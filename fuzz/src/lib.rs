@@ -82,7 +82,8 @@ pub fn story(bytes: &[u8]) {
 }
 
 /// Runs the lines that start with `$` or `>` in the playground, and applies the whole input as a manifest.
-/// No invariant may be violated, and a command that is not simulated may change nothing.
+/// No invariant of the model or of the store may be violated, and a command that is not simulated
+/// may change nothing.
 pub fn playground(bytes: &[u8]) {
     let text = without_jq(bytes);
     let mut terminal = Terminal::new(Lang::En);
@@ -95,12 +96,15 @@ pub fn playground(bytes: &[u8]) {
         .lines()
         .filter_map(|line| line.strip_prefix("$ ").or(line.strip_prefix("> ")));
     for line in commands.chain(["k apply -f input.yaml", "k describe all,pvc,pv,pdb"]) {
-        let before = terminal.cluster().world().clone();
+        let before = terminal.cluster().clone();
         let _ = terminal.complete(line);
         let status = terminal.run(line).status;
-        let after = terminal.cluster().world();
-        assert!(status != Status::NotSimulated || *after == before, "{line}");
-        assert_eq!(after.violated_invariant(), None, "{line}");
+        let after = terminal.cluster();
+        assert!(
+            status != Status::NotSimulated || after.world() == before.world(),
+            "{line}"
+        );
+        assert_eq!(after.violated_invariant(&before), None, "{line}");
     }
 }
 

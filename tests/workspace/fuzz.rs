@@ -165,6 +165,24 @@ fn playground_does_not_panic() {
     fuzz(targets::playground, &seeds, ROUNDS / 5 / stride(50));
 }
 
+/// Mutated bytes rarely lead to another order of deletions, finalizers and failures.
+#[test]
+fn playground_survives_storage_commands_in_any_order() {
+    /// The comment and the functions at the start of the seed.
+    const FIXED_LINES: usize = 4;
+    let seed = include_str!("../../fuzz/corpus/playground/storage.txt");
+    let mut lines: Vec<&str> = seed.lines().collect();
+    let mut rng = Rng(RNG_SEED);
+    let mut orders = Vec::new();
+    for _ in 0..ROUNDS / 10 / stride(25) {
+        orders.push(lines.join("\n").into_bytes());
+        for last in FIXED_LINES..lines.len() {
+            lines.swap(last, FIXED_LINES + rng.below(last + 1 - FIXED_LINES));
+        }
+    }
+    fuzz(targets::playground, &orders, 0);
+}
+
 #[test]
 fn playground_links_do_not_panic() {
     fuzz(

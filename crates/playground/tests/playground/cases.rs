@@ -86,3 +86,8 @@ fn walkthroughs() {
 fn fidelity_2() {
     check("fidelity-2");
 }
+
+#[test]
+fn fidelity_3() {
+    check("fidelity-3");
+}

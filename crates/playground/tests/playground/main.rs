@@ -6,12 +6,12 @@ mod controllers;
 mod databases;
 mod drafts;
 mod hints;
+mod losses;
 mod scenarios;
 mod workspace;
 
 use std::fs;
 use tsunagu_i18n::Lang;
-use tsunagu_model::Model;
 use tsunagu_playground::{Challenge, Input, Session, Status, Terminal, limits};
 use tsunagu_tests::stride;
 
@@ -85,7 +85,7 @@ fn check_transcript(name: &str, scenario: Option<&str>) {
             status => actual += &format!("[{status}]\n"),
         }
         assert_eq!(
-            terminal.cluster().world().violated_invariant(),
+            terminal.cluster().violated_invariant(before.cluster()),
             None,
             "{line}"
         );
@@ -382,6 +382,10 @@ fn completes_verbs_flags_and_names() {
         ("k get stat", "statefulsets"),
         ("k get pvc ", "data-db-0"),
         ("k get -n shop pvc ", ""),
+        ("k get --namespace shop pvc ", ""),
+        ("k get --namespace=shop pvc ", ""),
+        ("k get -nshop pvc ", ""),
+        ("k get -ndefault pvc ", "data-db-0"),
         ("k rollout undo sts/", "sts/db"),
         ("k apply -f ", "app.yaml"),
         ("k drain node-a --dis", "--disable-eviction"),

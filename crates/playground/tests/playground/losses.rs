@@ -1,0 +1,225 @@
+//! Checks when free play says that data was lost, for every kind of volume and of access to it.
+//! `losses.yaml` has the table.
+
+use serde::Deserialize;
+use serde_json::{Map, Value, json};
+use tsunagu_i18n::Lang;
+use tsunagu_manifests::json::parse_like_kubectl;
+use tsunagu_playground::{Input, Session, Status};
+
+/// The words of the table, each with a part of the message that it stands for.
+const LOSSES: [(&str, &str); 5] = [
+    ("writers", "at once"),
+    ("detached", "was detached"),
+    ("deleted", "with it"),
+    ("gone", "only copy"),
+    ("emptied", "deleted or overwritten"),
+];
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Table {
+    accidents: Vec<Accident>,
+    volumes: Vec<Volume>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Accident {
+    name: String,
+    lines: Vec<String>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Volume {
+    #[serde(default)]
+    class: String,
+    source: Option<Map<String, Value>>,
+    mode: String,
+    /// Whether it has `volumeMode: Block`.
+    #[serde(default)]
+    raw: bool,
+    /// One word for each accident.
+    losses: String,
+}
+
+/// Where `readOnly` is set, if anywhere.
+#[derive(Clone, Copy, PartialEq)]
+enum Access {
+    ReadWrite,
+    ReadOnlyClaim,
+    ReadOnlyMount,
+    ReadOnlyOption,
+}
+
+impl Volume {
+    fn spec(&self) -> Value {
+        let mode = if self.raw { "Block" } else { "Filesystem" };
+        json!({"storageClassName": self.class, "accessModes": [self.mode], "volumeMode": mode})
+    }
+
+    /// Returns the manifests of its PVC, and of its PV if that is static.
+    fn manifests(&self) -> String {
+        let manifest = |kind: &str, spec: Value| json!({"apiVersion": "v1", "kind": kind, "metadata": {"name": "pages"}, "spec": spec});
+        let mut claim = self.spec();
+        claim["resources"] = json!({"requests": {"storage": "1Gi"}});
+        let claim = manifest("PersistentVolumeClaim", claim);
+        let Some(source) = &self.source else {
+            return claim.to_string();
+        };
+
+        let mut volume = self.spec();
+        volume["capacity"] = json!({"storage": "1Gi"});
+        volume["persistentVolumeReclaimPolicy"] = "Delete".into();
+        for (field, value) in source {
+            volume[field] = value.clone();
+        }
+        format!(
+            "---\n{}\n---\n{claim}",
+            manifest("PersistentVolume", volume)
+        )
+    }
+
+    /// Returns a Deployment whose pod uses the volume at `/data`, preferably on one node.
+    fn deployment(&self, name: &str, node: &str, access: Access) -> String {
+        let mut container = json!({"name": "main", "image": "nginx"});
+        if self.raw {
+            container["volumeDevices"] = json!([{"name": "data", "devicePath": "/data"}]);
+        } else {
+            let is_read_only = access == Access::ReadOnlyMount;
+            container["volumeMounts"] =
+                json!([{"name": "data", "mountPath": "/data", "readOnly": is_read_only}]);
+        }
+        let claim = json!({"claimName": "pages", "readOnly": access == Access::ReadOnlyClaim});
+        let on_node = json!({"key": "kubernetes.io/hostname", "operator": "In", "values": [node]});
+        let preference = json!({"weight": 100, "preference": {"matchExpressions": [on_node]}});
+        let pod = json!({
+            "affinity": {
+                "nodeAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": [preference]},
+            },
+            "containers": [container],
+            "volumes": [{"name": "data", "persistentVolumeClaim": claim}],
+        });
+        let deployment = json!({
+            "apiVersion": "apps/v1",
+            "kind": "Deployment",
+            "metadata": {"name": name},
+            "spec": {
+                "selector": {"matchLabels": {"app": name}},
+                "template": {"metadata": {"labels": {"app": name}}, "spec": pod},
+            },
+        });
+        deployment.to_string()
+    }
+
+    /// Starts free play with a file on the volume, which the Deployment `site` uses on node-a.
+    fn start(&self, access: Access) -> Session {
+        let file = if self.raw {
+            "/data"
+        } else {
+            "/data/index.html"
+        };
+        let mut setup = vec![
+            "kubectl apply -f volume.yaml -f seed.yaml".to_owned(),
+            format!("kubectl exec deploy/seed -- sh -c 'echo hello > {file}'"),
+            "kubectl delete deployment seed".to_owned(),
+        ];
+        if access == Access::ReadOnlyOption {
+            setup.push(
+                "kubectl patch $(kubectl get pv -o name) -p 'spec: {mountOptions: [ro]}'".into(),
+            );
+        }
+        setup.push("kubectl apply -f site.yaml".into());
+        setup.push("kubectl get pods -l app=site -o wide | grep 'Running.*node-a'".into());
+
+        let files = json!({
+            "volume.yaml": self.manifests(),
+            "seed.yaml": self.deployment("seed", "node-a", Access::ReadWrite),
+            "site.yaml": self.deployment("site", "node-a", access),
+            "second.yaml": self.deployment("second", "node-b", access),
+        });
+        let challenge = json!({"title": "t", "description": "d", "files": files, "setup": setup});
+        Session::start(&challenge.to_string(), Lang::En)
+            .unwrap_or_else(|error| panic!("{self:?}: {error}"))
+    }
+
+    /// A raw device has no mounts, and a `hostPath` no mount options.
+    fn allows(&self, access: Access) -> bool {
+        let is_host_path = self.class == "local-path"
+            || self
+                .source
+                .iter()
+                .any(|source| source.contains_key("hostPath"));
+        match access {
+            Access::ReadWrite | Access::ReadOnlyClaim => true,
+            Access::ReadOnlyMount => !self.raw,
+            Access::ReadOnlyOption => !self.raw && !is_host_path,
+        }
+    }
+}
+
+/// Returns the word for the last loss that is announced during an accident.
+fn loss_after(mut session: Session, accident: &Accident) -> &'static str {
+    let mut word = "-";
+    for line in accident
+        .lines
+        .iter()
+        .map(String::as_str)
+        .chain(["sleep 60"])
+    {
+        session.push(Input::Run(line.into()));
+        let output = &session.entries().last().expect("an entry").output;
+        assert_eq!(output.status, Status::Success, "{line}: {}", output.text);
+        if let Some(message) = &session.progress().loss {
+            let known = LOSSES.iter().find(|(_, part)| message.contains(part));
+            word = known.expect(message).0;
+        }
+    }
+    word
+}
+
+fn check(access: Access) {
+    let mut documents =
+        parse_like_kubectl(include_str!("losses.yaml")).unwrap_or_else(|error| panic!("{error}"));
+    let table: Table = serde_json::from_value(documents.remove(0).value).expect("it is a table");
+
+    let mut differences = String::new();
+    for volume in table.volumes.iter().filter(|volume| volume.allows(access)) {
+        let start = volume.start(access);
+        let words: Vec<_> = volume.losses.split_whitespace().collect();
+        assert_eq!(words.len(), table.accidents.len(), "{volume:?}");
+        for (accident, word) in table.accidents.iter().zip(words) {
+            let expected = match word {
+                "writers" | "detached" if access != Access::ReadWrite => "-",
+                _ => word,
+            };
+            let actual = loss_after(start.clone(), accident);
+            if actual != expected {
+                let name = &accident.name;
+                differences += &format!("{name}: {actual} instead of {expected} for {volume:?}\n");
+            }
+        }
+    }
+    assert!(differences.is_empty(), "{differences}");
+}
+
+#[test]
+fn pods_that_can_write() {
+    check(Access::ReadWrite);
+}
+
+#[test]
+fn pods_with_a_read_only_pvc() {
+    check(Access::ReadOnlyClaim);
+}
+
+#[test]
+fn pods_with_read_only_volume_mounts() {
+    check(Access::ReadOnlyMount);
+}
+
+#[test]
+fn a_pv_with_the_mount_option_ro() {
+    check(Access::ReadOnlyOption);
+}
