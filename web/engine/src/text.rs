@@ -45,7 +45,7 @@ tsunagu_i18n::texts! {
         Driver: "CSI ドライバー", "CSI driver";
         Unscheduled: "ノードなし", "No node";
         NoVolume: "PV なし", "no PV";
-        DirectoryOnNode: "{node} 上の {volume}", "{volume} on {node}";
+        Directory: "{node} のディレクトリ", "directory on {node}";
         NoEviction: "退避できない", "cannot be evicted";
         Cordoned: "cordon 中", "cordoned";
         Old: "旧版", "old";

@@ -7,6 +7,7 @@ use crate::text::Text;
 use crate::view::{LABEL_LENGTH, clip};
 use tsunagu_i18n::template::fill;
 use tsunagu_model::cluster::{Claim, Volume, VolumeId};
+use tsunagu_model::names::NodeId;
 use tsunagu_playground::{Snapshot, main_file};
 use tsunagu_protocol::picture::{Disk, Object, Selection, Span};
 
@@ -88,14 +89,9 @@ impl Painter<'_> {
             };
             fill(self.text(fate), &[("volume", name)])
         } else {
+            label.extend(storage.node().and_then(|node| self.directory_fact(node)));
             label.extend(self.facts(volume, claim));
-            match storage.node().and_then(|node| self.world.node(node)) {
-                Some(node) => fill(
-                    self.text(Text::DirectoryOnNode),
-                    &[("volume", name), ("node", node.spec.name.as_str())],
-                ),
-                None => format!("{name} · {}", spec.size),
-            }
+            format!("{name} · {}", spec.size)
         };
 
         let earlier = self.before.world().volume(id);
@@ -113,6 +109,12 @@ impl Painter<'_> {
             is_changed: !is_same_object || storage.contents(self.before) != contents,
             ..self.contents(contents)
         }
+    }
+
+    /// Says that a disk stands for the directory of one node.
+    fn directory_fact(&self, node: NodeId) -> Option<Span> {
+        let name = self.world.node(node)?.spec.name.as_str();
+        Some(plain(&fill(self.text(Text::Directory), &[("node", name)])))
     }
 
     /// Returns what is unusual about a PV, and where it can be used if that restricts its pods.

@@ -1,7 +1,7 @@
 //! The steps that a change plays, and what the picture shows and leaves out.
 
 use super::*;
-use tsunagu_protocol::picture::{Look, Picture, Pod, Span, Transfer, Wire};
+use tsunagu_protocol::picture::{Disk, Look, Picture, Pod, Span, Transfer, Wire};
 
 const TAINT: &str = "kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute";
 
@@ -279,12 +279,17 @@ fn a_host_path_is_a_separate_disk_on_each_node() {
     ];
     let picture = play("empty", changes).view.picture.clone();
 
-    let disks = picture.disks.iter();
-    let disks: Vec<_> = disks
-        .map(|disk| (&*disk.name, disk.lines.join("")))
-        .collect();
-    let expected = [("pages on node-a", ""), ("pages on node-b", "hello")];
-    assert_eq!(disks, expected.map(|(name, text)| (name, text.to_owned())));
+    let describe = |disk: &Disk| {
+        let facts = visible(&disk.facts.as_ref().expect("it is a PV").label);
+        format!("{facts}: {:?}", disk.lines)
+    };
+    assert_eq!(
+        Vec::from_iter(picture.disks.iter().map(describe)),
+        [
+            "directory on node-a reclaim: Retain: []",
+            "directory on node-b reclaim: Retain: [\"hello\"]"
+        ]
+    );
 
     let slots = picture.machines.iter().flat_map(|machine| &machine.slots);
     let wires: Vec<_> = slots.map(|slot| &slot.wires[..]).collect();
