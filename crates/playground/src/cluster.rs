@@ -13,6 +13,7 @@ mod assumptions;
 mod clock;
 mod convert;
 mod drivers;
+mod evictions;
 mod fields;
 mod forward;
 mod import;
@@ -32,6 +33,7 @@ mod stops;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use evictions::Eviction;
 pub use inspect::{PodDetails, PodFile, SandboxOwner, Snapshot};
 pub(crate) use mirror::is_custom_condition;
 

@@ -6,6 +6,7 @@ use crate::cluster::Cluster;
 use tsunagu_databases::has_rows;
 use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{Damage, Volume, VolumeId, VolumePhase};
+use tsunagu_model::names::NodeId;
 use tsunagu_shell::{Data, Inode};
 
 /// Describes how the files with these names in `start` were destroyed, unless each has a copy
@@ -32,19 +33,30 @@ pub(crate) fn storage_loss(before: &Cluster, now: &Cluster) -> Option<Text> {
 
 /// Describes how one file of `start` was destroyed, unless it survives somewhere.
 fn file_loss(start: &Cluster, now: &Cluster, name: &str, original: &Data) -> Option<Text> {
-    let mut volumes = now.world().volumes();
-    let home = volumes.find(|(id, _)| files_named(start.contents(*id), name).contains(&original));
+    let mut directories = now
+        .world()
+        .volumes()
+        .flat_map(|(id, volume)| directory_nodes(start, id).map(move |node| (id, volume, node)));
+    let home = directories
+        .find(|(id, _, node)| files_named(start.contents_on(*id, *node), name).contains(&original));
 
     // A copy does not help while the corrupt original is still bound.
-    let uses_corrupt_original = home
-        .is_some_and(|(_, volume)| volume.damage().is_some() && volume.phase == VolumePhase::Bound);
+    let uses_corrupt_original = home.is_some_and(|(_, volume, _)| {
+        volume.damage().is_some() && volume.phase == VolumePhase::Bound
+    });
     if !uses_corrupt_original && (has_copy(now, original) || is_updated_table(now, name, original))
     {
         return None;
     }
     // A directory that has gone with its node's disk was neither deleted nor overwritten.
-    let home = home.filter(|(id, _)| now.contents(*id).is_some());
-    Some(describe(now, name, original, home))
+    let home =
+        home.filter(|(id, _, node)| now.is_destroyed(*id) || now.contents_on(*id, *node).is_some());
+    Some(describe(
+        now,
+        name,
+        original,
+        home.map(|(id, volume, _)| (id, volume)),
+    ))
 }
 
 /// Describes a file of a PV that has become corrupt, or has been destroyed or emptied.
@@ -70,9 +82,7 @@ fn directory_loss(before: &Cluster, now: &Cluster, id: VolumeId, volume: &Volume
     if !now.activity.has_requests_since(&before.activity) {
         return None;
     }
-    // A host path is a separate directory on each node.
-    let nodes = before.host_nodes(id).into_iter().map(Some);
-    nodes.chain([None]).find_map(|node| {
+    directory_nodes(before, id).find_map(|node| {
         let (old, new) = (before.contents_on(id, node)?, now.contents_on(id, node));
         if new == Some(old) || new.and_then(main_file).is_some() {
             return None;
@@ -80,6 +90,12 @@ fn directory_loss(before: &Cluster, now: &Cluster, id: VolumeId, volume: &Volume
         let (name, file) = file_without_copy(old, now)?;
         Some(describe(now, &name, file, new.map(|_| (id, volume))))
     })
+}
+
+/// Returns the arguments of [`Cluster::contents_on`] that lead to all files of a PV. A host path is
+/// a separate directory on each node.
+fn directory_nodes(cluster: &Cluster, id: VolumeId) -> impl Iterator<Item = Option<NodeId>> {
+    cluster.host_nodes(id).into_iter().map(Some).chain([None])
 }
 
 /// Describes a file whose last copy was in a snapshot that has been deleted.

@@ -54,6 +54,7 @@
 //! |---|---|---|
 //! | `Schedule`, `Attach`, `Start` | [`obstacles`](super::obstacles) | A PVC is another's, or a driver does not run |
 //! | `CreateVolume` | [`provisioner`](super::provisioner) | The data source or a parameter is wrong |
+//! | `FinalizeVolume` | [`provisioner`](super::provisioner) | The node of a local volume is down |
 //! | `FinalizeClaim` | [`protection`](super::protection) | A finalizer holds the PVC or its pod |
 //! | `Detach` | [`forward`](super::forward) | The PV has been removed by force |
 

@@ -13,11 +13,12 @@ pub(crate) use claims::is_custom_condition;
 
 use super::adapter::WorldDiff;
 use super::drivers::HOST_PATH_DELETER;
+use super::evictions::Eviction;
 use super::{Cluster, protection};
 use crate::json::JsonExt;
-use crate::objects::{ClassExt, ResourceExt, claim, meta, pod};
+use crate::objects::{ClassExt, ResourceExt, claim, pod};
 use crate::store::{DeleteOptions, Key, Kind, Notice, Store};
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::cell::OnceCell;
 use tsunagu_model::cluster::{Event, EventKind, Pod, PodId, Rule, World};
 use tsunagu_model::names::Name;
@@ -188,7 +189,7 @@ fn record(cluster: &mut Cluster, event: &Event) {
         };
         match notice.reason {
             "ExternalProvisioning" => name_provisioner(&mut cluster.store, &key),
-            "TaintManagerEviction" => mark_disruption_target(&mut cluster.store, &key),
+            "TaintManagerEviction" => cluster.mark_disruption_target(&key, Eviction::Taint),
             _ => {}
         }
         cluster.store.record(&key, notice);
@@ -202,20 +203,4 @@ fn name_provisioner(store: &mut Store, key: &Key) {
         let annotations = [claim::PROVISIONER, claim::BETA_PROVISIONER];
         store.set(key, annotations.map(|field| (field, provisioner.clone())));
     }
-}
-
-/// Gives a pod the condition that the taint eviction controller adds before it deletes the pod.
-fn mark_disruption_target(store: &mut Store, key: &Key) {
-    let Some(object) = store.get(key).filter(|pod| !pod.is(pod::DISRUPTION_TARGET)) else {
-        return;
-    };
-    let condition = json!({
-        "type": pod::DISRUPTION_TARGET,
-        "status": "True",
-        "reason": "DeletionByTaintManager",
-        "message": "Taint manager: deleting due to NoExecute taint",
-    });
-    let condition = object.with_transition_time(condition, store.now);
-    let conditions = [object.conditions(), &[condition]].concat();
-    store.set(key, [(meta::CONDITIONS, conditions.into())]);
 }

@@ -17,7 +17,8 @@ use crate::store::{Kind, Notice, Object, Store};
 use crate::typos::real_names;
 use serde_json::{Value, json};
 use tsunagu_i18n::{Text, localized};
-use tsunagu_model::cluster::{ClaimId, ControllerAction, Operation, World};
+use tsunagu_model::cluster::{ClaimId, ControllerAction, HOSTNAME, Operation, Volume, World};
+use tsunagu_model::volume::ReclaimPolicy;
 
 /// The prefix of the parameters that are for the external-provisioner, and not for the driver.
 const RESERVED: &str = "csi.storage.k8s.io/";
@@ -32,6 +33,35 @@ pub(super) fn sync(cluster: &mut Cluster) {
         {
             sync_claim(cluster, id, &claim, &class);
         }
+    }
+    hold_local_deletions(cluster);
+}
+
+/// Keeps the model from deleting a local volume while its node is down. Its provisioner has to run
+/// on that node to delete the files.
+fn hold_local_deletions(cluster: &mut Cluster) {
+    let world = &cluster.model;
+    let is_down = |volume: &Volume| {
+        let mut nodes = world.nodes().map(|(_, node)| node);
+        nodes.any(|node| volume.spec.is_accessible_from(&node.labels) && !node.is_up())
+    };
+    let is_local = |id| {
+        let driver = world.driver_of(id);
+        driver.is_some_and(|driver| driver.topology_key.as_deref() == Some(HOSTNAME))
+    };
+    let local = world
+        .volumes()
+        .filter(|(id, volume)| volume.exists() && is_local(*id));
+    let holds: Vec<_> = local
+        .map(|(id, volume)| {
+            let is_deleting = volume.spec.reclaim_policy == ReclaimPolicy::Delete;
+            (id, is_deleting && is_down(volume))
+        })
+        .collect();
+    for (id, is_held) in holds {
+        cluster
+            .model
+            .set_stalled(Operation::FinalizeVolume(id), is_held);
     }
 }
 

@@ -19,7 +19,7 @@ use crate::limits::OBJECTS;
 use crate::objects::{NodeExt, ResourceExt, WorkloadExt};
 use crate::store::{DeleteOptions, Key, Kind, Object, Store, Verb};
 use serde_json::Value;
-use tsunagu_model::cluster::{Actor, Command, PodId, Rule};
+use tsunagu_model::cluster::{Command, Rule};
 
 impl Cluster {
     /// Creates an object, and returns it.
@@ -113,13 +113,6 @@ impl Cluster {
         self.activity.begin_request();
         let result = self.model.apply(command);
         result.map_err(|rejection| api_error(key, rejection.rule))
-    }
-
-    /// Deletes a pod as the taint eviction controller does, because it does not tolerate a user's
-    /// `NoExecute` taint.
-    pub(crate) fn evict_for_taint(&mut self, pod: PodId) {
-        let command = Command::DeletePod(pod);
-        self.model.notify_as(Actor::TaintEviction, &command);
     }
 
     /// Stores an object without any checks, and links it to the one of its name in the model.

@@ -13,6 +13,7 @@ use crate::objects::{PodExt, PodSpecExt, ResourceExt, ServiceExt, WorkloadExt};
 use crate::runtime::{Place, node_address};
 use crate::store::{Kind, Object};
 use serde_json::Value;
+use tsunagu_model::cluster::PodId;
 
 /// Which container of a pod a command means.
 #[derive(Clone, Copy)]
@@ -102,8 +103,8 @@ impl Kubectl<'_, '_> {
         first
     }
 
-    /// Returns the place of a container. Rejects a name that the pod does not have, a pod without a
-    /// node, and a node whose kubelet the API server cannot reach.
+    /// Returns the place of a container. Rejects a name that the pod does not have, and a pod that
+    /// cannot be [reached](Self::reach_pod).
     pub(super) fn reach_container(&self, pod: &Object, name: &str) -> Result<Place> {
         let pod_name = &pod.key.name;
         let mut names = pod.spec().all_containers().map(container_name);
@@ -112,8 +113,13 @@ impl Kubectl<'_, '_> {
             return Err(Error::server("BadRequest", message));
         };
 
+        Ok(Place::Container(self.reach_pod(pod)?, index))
+    }
+
+    /// Rejects a pod without a node, and one whose kubelet the API server cannot reach.
+    pub(super) fn reach_pod(&self, pod: &Object) -> Result<PodId> {
         let unassigned = || {
-            let message = format!("pod {pod_name} does not have a host assigned");
+            let message = format!("pod {} does not have a host assigned", pod.key.name);
             Error::server("BadRequest", message)
         };
         let world = self.cluster.world();
@@ -130,7 +136,7 @@ impl Kubectl<'_, '_> {
                 "Error from server: error dialing backend: dial tcp {address}:10250: i/o timeout"
             )));
         }
-        Ok(Place::Container(id, index))
+        Ok(id)
     }
 }
 

@@ -46,7 +46,7 @@ PersistentVolumeClaim:
     - VOLUME=.spec.volumeName
     - CAPACITY=and .spec.volumeName (or .status.capacity.storage "0")
     - ACCESS MODES=modes .status.accessModes
-    - STORAGECLASS=.spec.storageClassName
+    - STORAGECLASS=className .
     - &attributes VOLUMEATTRIBUTESCLASS="<unset>"
     - *age
   wide: [VOLUMEMODE=.spec.volumeMode]
@@ -74,7 +74,7 @@ PersistentVolume:
     - RECLAIM POLICY=.spec.persistentVolumeReclaimPolicy
     - *phase
     - 'CLAIM={{with .spec.claimRef}}{{.namespace}}/{{.name}}{{end}}'
-    - STORAGECLASS=.spec.storageClassName
+    - STORAGECLASS=className .
     - *attributes
     - REASON=.status.reason
     - *age

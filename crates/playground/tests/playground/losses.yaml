@@ -18,8 +18,11 @@ accidents:
       - sim disconnect node-a
       - sleep 60
       - &out-of-service kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute
+  - {name: hasty partition, lines: [sim disconnect node-a, *out-of-service, sleep 3m]}
   - {name: power cut, lines: [sim power-off node-a, sleep 60, *out-of-service]}
   - {name: delete PVC, lines: [kubectl delete deployment site, kubectl delete pvc pages]}
+  - name: delete PVC of a node that is off
+    lines: [kubectl delete deployment site, sim power-off node-a, kubectl delete pvc pages]
   - {name: lose node, lines: [sim break node-a]}
   - {name: lose zone, lines: [sim break zone-1]}
 
@@ -27,28 +30,28 @@ accidents:
 # the source says otherwise.
 volumes:
   # Block devices.
-  - {class: disk, mode: ReadWriteOnce, losses: '- - writers - deleted - deleted'}
-  - {class: disk, mode: ReadWriteOncePod, losses: '- - writers - deleted - deleted'}
-  - {class: longhorn, mode: ReadWriteOnce, losses: '- - writers - deleted - -'}
+  - {class: disk, mode: ReadWriteOnce, losses: '- - writers writers - deleted deleted - deleted'}
+  - {class: disk, mode: ReadWriteOncePod, losses: '- - writers writers - deleted deleted - deleted'}
+  - {class: longhorn, mode: ReadWriteOnce, losses: '- - writers writers - deleted deleted - -'}
   # An access mode does not make ext4 safe to share.
-  - {source: &disk {csi: {driver: disk.csi.example, volumeHandle: a}}, mode: ReadWriteMany, losses: 'writers - writers - deleted - -'}
-  - {source: *disk, mode: ReadOnlyMany, losses: 'writers - writers - deleted - -'}
+  - {source: &disk {csi: {driver: disk.csi.example, volumeHandle: a}}, mode: ReadWriteMany, losses: 'writers - writers writers - deleted deleted - -'}
+  - {source: *disk, mode: ReadOnlyMany, losses: 'writers - writers writers - deleted deleted - -'}
   # A pod that asks for a raw device on several nodes has to coordinate them itself.
-  - {class: gp2, mode: ReadWriteOnce, raw: true, losses: '- - writers - deleted - deleted'}
-  - {class: gp2, mode: ReadWriteMany, raw: true, losses: '- - detached - deleted - deleted'}
+  - {class: gp2, mode: ReadWriteOnce, raw: true, losses: '- - writers writers - deleted deleted - deleted'}
+  - {class: gp2, mode: ReadWriteMany, raw: true, losses: '- - detached detached - deleted deleted - deleted'}
 
   # File servers.
-  - {class: share, mode: ReadWriteOnce, losses: '- - - - deleted - -'}
-  - {class: share, mode: ReadWriteOncePod, losses: '- - - - deleted - -'}
-  - {class: share, mode: ReadWriteMany, losses: '- - - - deleted - -'}
-  - {class: longhorn, mode: ReadWriteMany, losses: '- - - - deleted - -'}
-  - {class: ceph-filesystem, mode: ReadWriteOnce, losses: '- - - - deleted - -'}
-  - {source: {nfs: &export {server: 192.0.2.50, path: /pages}}, mode: ReadWriteOnce, losses: '- - - - - - -'}
-  - {source: {nfs: *export, persistentVolumeReclaimPolicy: Recycle}, mode: ReadWriteOnce, losses: '- - - - emptied - -'}
+  - {class: share, mode: ReadWriteOnce, losses: '- - - - - deleted deleted - -'}
+  - {class: share, mode: ReadWriteOncePod, losses: '- - - - - deleted deleted - -'}
+  - {class: share, mode: ReadWriteMany, losses: '- - - - - deleted deleted - -'}
+  - {class: longhorn, mode: ReadWriteMany, losses: '- - - - - deleted deleted - -'}
+  - {class: ceph-filesystem, mode: ReadWriteOnce, losses: '- - - - - deleted deleted - -'}
+  - {source: {nfs: &export {server: 192.0.2.50, path: /pages}}, mode: ReadWriteOnce, losses: '- - - - - - - - -'}
+  - {source: {nfs: *export, persistentVolumeReclaimPolicy: Recycle}, mode: ReadWriteOnce, losses: '- - - - - emptied emptied - -'}
 
   # Directories of nodes. The disk of a broken node survives, unless its zone is lost.
-  - {source: {hostPath: &path {path: /mnt/pages}}, mode: ReadWriteOnce, losses: '- - - - - - gone'}
-  - {source: {hostPath: *path}, mode: ReadWriteMany, losses: '- - - - - - gone'}
-  - {source: {hostPath: {path: /tmp/pages}}, mode: ReadWriteOnce, losses: '- - - - - - gone'}
-  - {source: {hostPath: *path, persistentVolumeReclaimPolicy: Recycle}, mode: ReadWriteOnce, losses: '- - - - emptied - gone'}
-  - {class: local-path, mode: ReadWriteOnce, losses: '- - - - deleted - gone'}
+  - {source: {hostPath: &path {path: /mnt/pages}}, mode: ReadWriteOnce, losses: '- - - - - - - - gone'}
+  - {source: {hostPath: *path}, mode: ReadWriteMany, losses: '- - - - - - - - gone'}
+  - {source: {hostPath: {path: /tmp/pages}}, mode: ReadWriteOnce, losses: '- - - - - - - - gone'}
+  - {source: {hostPath: *path, persistentVolumeReclaimPolicy: Recycle}, mode: ReadWriteOnce, losses: '- - - - - emptied emptied - gone'}
+  - {class: local-path, mode: ReadWriteOnce, losses: '- - - - - deleted - - gone'}

@@ -99,7 +99,8 @@ impl World {
     }
 
     /// Returns when the kubelet learned that the pod is terminating. A kubelet that loses its API
-    /// connection continues a termination that it already knows about, and reports it later.
+    /// connection continues a termination that it already knows about, and reports it later. A
+    /// deletion at the instant of the disconnection does not reach it.
     fn termination_observed_at(&self, pod: &Pod) -> Option<Millis> {
         let node = &self.nodes[pod.node_id()?.index()];
         let deleted_at = pod.deletion_requested_at?;
@@ -107,7 +108,7 @@ impl World {
             || (node.powered
                 && node
                     .unreachable_since
-                    .is_some_and(|since| deleted_at <= since));
+                    .is_some_and(|since| deleted_at < since));
         observed.then(|| deleted_at.max(node.connected_since))
     }
 

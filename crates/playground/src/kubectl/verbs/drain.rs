@@ -6,6 +6,7 @@
 //! - The retry every 5 s. A blocked eviction is tried again after each change, and reported once.
 //! - `--grace-period`, which is ignored.
 
+use crate::cluster::Eviction;
 use crate::error::{Error, Result};
 use crate::json::JsonExt;
 use crate::kubectl::Kubectl;
@@ -135,7 +136,7 @@ impl Kubectl<'_, '_> {
 
         self.wait_until(args.timeout, |kubectl| {
             for drained in &mut remaining {
-                kubectl.try_eviction(drained, &budgets)?;
+                kubectl.try_eviction(drained, &budgets, args)?;
             }
             kubectl.cluster.settle();
             remaining.retain(|drained| {
@@ -150,14 +151,24 @@ impl Kubectl<'_, '_> {
     }
 
     /// Deletes a pod if the budgets allow it, unless it is on its way already.
-    fn try_eviction(&mut self, drained: &mut DrainedPod, budgets: &[DisruptionBudget]) -> Result {
+    fn try_eviction(
+        &mut self,
+        drained: &mut DrainedPod,
+        budgets: &[DisruptionBudget],
+        args: &Drain,
+    ) -> Result {
         let world = self.cluster.world();
         if !world.pod(drained.id).is_some_and(|pod| pod.is_active()) {
             return Ok(());
         }
         let key = &drained.pod.key;
         match world.check_eviction(drained.id, budgets) {
-            Ok(()) => self.cluster.execute(key, &Command::DeletePod(drained.id))?,
+            Ok(()) => {
+                self.cluster.execute(key, &Command::DeletePod(drained.id))?;
+                if !args.disable_eviction {
+                    self.cluster.mark_disruption_target(key, Eviction::Api);
+                }
+            }
             Err(_) if drained.is_reported => {}
             Err(blocker) => {
                 drained.is_reported = true;

@@ -23,9 +23,9 @@ impl Kubectl<'_, '_> {
         };
         let pod = self.find_pod(operand)?;
         let remote = self.pod_port(operand, &pod, remote.into())?;
-        let id = match (self.cluster.pod_id(&pod), pod.phase()) {
-            (Some(id), "Running") => id,
-            (_, phase) => {
+        let id = match pod.phase() {
+            "Running" => self.reach_pod(&pod)?,
+            phase => {
                 return Err(Error::client(format!(
                     "unable to forward port because pod is not running. Current status={phase}"
                 )));

@@ -79,7 +79,8 @@ impl Volume {
     fn forbids_sharing(&self, session: &WriteSession, other: &WriteSession) -> bool {
         let is_coordinated =
             self.spec.block && self.spec.access_modes.contains(AccessMode::ReadWriteMany);
-        session.on_block_device && session.node != other.node && !is_coordinated
+        let on_block_device = session.on_block_device || other.on_block_device;
+        on_block_device && session.node != other.node && !is_coordinated
     }
 }
 
