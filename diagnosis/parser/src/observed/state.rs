@@ -171,7 +171,7 @@ impl ObservedState {
         let candidates = self.volumes.iter().filter(|volume| {
             matches!(
                 volume.status.value(),
-                Some(VolumeStatus::Released | VolumeStatus::Available)
+                Some(VolumeStatus::Released | VolumeStatus::Available | VolumeStatus::Failed)
             ) && volume.claim_ref() == Some((namespace, claim))
         });
         candidates.min_by_key(|volume| {

@@ -150,7 +150,7 @@ impl ObservedState {
 fn is_bound_outside(volume: &Volume, namespace: &str) -> bool {
     let is_unbound = matches!(
         volume.status.value(),
-        Some(VolumeStatus::Available | VolumeStatus::Released)
+        Some(VolumeStatus::Available | VolumeStatus::Released | VolumeStatus::Failed)
     );
     !is_unbound
         && volume

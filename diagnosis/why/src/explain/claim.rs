@@ -323,7 +323,7 @@ impl DiagnosticBuilder<'_> {
         source_lines: &[Lines],
     ) {
         let name = claim.name();
-        let released = volume.status.is(VolumeStatus::Released);
+        let released = volume.is_released();
         let candidates = equal_candidates(&self.evidence.index, claim, volume);
         let volume = candidates[0];
         let volume_name = volume.meta.name.as_str();
@@ -366,9 +366,10 @@ impl DiagnosticBuilder<'_> {
                 "A Released PV cannot be bound again, even by a PVC recreated with the same name, because the UID differs."
             )
         } else if released {
+            let phase = volume.unbound_phase();
             localized!(
-                "PV {volume_name} は Released です。claimRef に削除済みの PVC の UID が残っているため、新しい PVC はバインドできません。",
-                "PV {volume_name} is Released. Its claimRef holds the UID of the deleted PVC, so no new PVC can bind to it."
+                "PV {volume_name} は {phase} です。claimRef に削除済みの PVC の UID が残っているため、新しい PVC はバインドできません。",
+                "PV {volume_name} is {phase}. Its claimRef holds the UID of the deleted PVC, so no new PVC can bind to it."
             )
         } else if rule == Rule::VolumeAlreadyBound {
             localized!(
@@ -407,7 +408,7 @@ impl DiagnosticBuilder<'_> {
     /// the input does not show why, also sets a next step.
     fn describe_mismatch(&mut self, claim: &Claim, volume: &Volume, rule: Rule) -> Text {
         let owner = claim_ref_name(volume);
-        let released = volume.status.is(VolumeStatus::Released);
+        let released = volume.is_released();
         let with_values = |actual: TextFact, requested: TextFact, Text { ja, en }| {
             let value_of = |fact: &TextFact| {
                 is_in_input(lines(fact)).then(|| non_empty(fact).unwrap_or("\"\"").to_owned())

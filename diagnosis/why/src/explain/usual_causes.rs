@@ -210,10 +210,11 @@ fn unbindable_volume(observed: &ObservedState, claim: &Claim, subject: &Meta) ->
         let is_reserved = volume
             .claim_ref()
             .is_some_and(|(namespace, name)| name == claim.name() && subject.may_be_in(namespace));
-        if is_reserved && volume.status.is(VolumeStatus::Released) {
+        if is_reserved && volume.is_released() {
+            let phase = volume.unbound_phase();
             return Some(localized!(
-                "PV {name} は Released で、claimRef が以前の同名の PVC を指したままです。claimRef の uid を削除するまで、この PV にはバインドされません。",
-                "PV {name} is Released, and its claimRef still points to an earlier PVC of this name. It cannot bind until the uid is removed from claimRef."
+                "PV {name} は {phase} で、claimRef が以前の同名の PVC を指したままです。claimRef の uid を削除するまで、この PV にはバインドされません。",
+                "PV {name} is {phase}, and its claimRef still points to an earlier PVC of this name. It cannot bind until the uid is removed from claimRef."
             ));
         }
         if volume.status.is(VolumeStatus::Available)

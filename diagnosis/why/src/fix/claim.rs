@@ -886,7 +886,7 @@ impl<'a> Context<'a> {
             return;
         };
         let name = &observed_volume.meta.name;
-        let is_released = observed_volume.status.is(VolumeStatus::Released);
+        let is_released = observed_volume.is_released();
         if spec.volume_name.is_none() {
             plans.extend(create_volume(spec));
         }

@@ -15,7 +15,7 @@ use tsunagu_effects::Unobserved;
 use tsunagu_i18n::Text;
 use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
 use tsunagu_parser::observed::{
-    FormatObject, Kind, OUT_OF_SERVICE, Observation, ObservedState, VolumeStatus,
+    FormatObject, Kind, OUT_OF_SERVICE, Observation, ObservedState, Volume,
 };
 use tsunagu_parser::unnamed::is_unnamed;
 
@@ -51,7 +51,7 @@ impl<'a> Script<'a> {
     /// Returns the steps that carry out `planned`. Consecutive actions that differ only in their
     /// object share a command.
     pub(super) fn steps(&self, planned: &[PlannedStep]) -> Vec<Step<Text>> {
-        let groups = || planned.chunk_by(can_share_command);
+        let groups = || planned.chunk_by(|a, b| self.can_share_command(a, b));
         // If one command cannot be written, the others could leave the fix half done.
         let is_complete = groups().all(|group| {
             let action = &group[0].action;
@@ -135,6 +135,33 @@ impl<'a> Script<'a> {
         steps
     }
 
+    /// Returns whether two consecutive steps can be done with one command.
+    fn can_share_command(&self, a: &PlannedStep, b: &PlannedStep) -> bool {
+        let is_named =
+            |volume: &VolumeRef| !is_unnamed(&volume.name) && !is_unnamed(&volume.claim.name);
+        !a.instruction.is_main()
+            && match (&a.action, &b.action) {
+                (Action::RetainVolume(a), Action::RetainVolume(b))
+                | (Action::ReserveVolume(a), Action::ReserveVolume(b)) => {
+                    is_named(a) && is_named(b)
+                }
+                (Action::ReclaimVolume(a), Action::ReclaimVolume(b)) => {
+                    is_named(a) && is_named(b) && self.phase(a) == self.phase(b)
+                }
+                (Action::CheckPending(a), Action::CheckPending(b))
+                | (Action::FindUsers(a), Action::FindUsers(b))
+                | (Action::DeleteClaim(a), Action::DeleteClaim(b))
+                | (Action::DeletePod(a), Action::DeletePod(b)) => a.namespace == b.namespace,
+                _ => false,
+            }
+    }
+
+    /// Returns the phase of a PV that is not bound.
+    fn phase(&self, volume: &VolumeRef) -> &'static str {
+        let observed = self.input.volumes.get("", &volume.name);
+        observed.map_or("Released", Volume::unbound_phase)
+    }
+
     /// Returns the standard sentence for actions of one kind, if they have one.
     fn sentence(&self, group: &[PlannedStep]) -> Option<Text> {
         let action = group[0].action.inner();
@@ -158,10 +185,13 @@ impl<'a> Script<'a> {
                 "{ja} が再作成されたときに同じデータを使えるよう、PV を予約します。",
                 "Reserve the {volumes}, so that {en} can be recreated with the same data."
             ),
-            Action::ReclaimVolume(_) => localized!(
-                "以前のデータを {ja} に戻すため、Released の PV の claimRef から古い UID を削除します。",
-                "To return the earlier data to {en}, remove the stale claimRef UID from the Released {volumes}."
-            ),
+            Action::ReclaimVolume(volume) => {
+                let phase = self.phase(volume);
+                localized!(
+                    "以前のデータを {ja} に戻すため、{phase} の PV の claimRef から古い UID を削除します。",
+                    "To return the earlier data to {en}, remove the stale claimRef UID from the {phase} {volumes}."
+                )
+            }
             Action::RetainClaims(_) => localized!(
                 "スケールダウンで PVC が削除されないよう、{ja} の whenScaled を Retain にします。",
                 "Set whenScaled of {en} to Retain. With Delete, scaling down deletes its PVCs."
@@ -261,14 +291,14 @@ impl<'a> Script<'a> {
                 }
                 patch(&format!("pv {}", volumes()?), RESERVE_PATCH)
             }
-            Action::ReclaimVolume(_) => format!(
+            Action::ReclaimVolume(volume) => format!(
                 r#"patch pv {} --type=json -p '[{},{{"op":"remove","path":"/spec/claimRef/uid"}}]'"#,
                 volumes()?,
-                test_phase("Released")
+                test_phase(self.phase(volume))
             ),
             Action::AssignVolume(choices) => match &choices[..] {
-                [volume] => self.set_claim_ref(&volumes()?, volume, "")?,
-                _ => self.set_claim_ref("PV_NAME", choices.first()?, "")?,
+                [_] => self.set_claim_ref(&volumes()?, choices, "")?,
+                _ => self.set_claim_ref("PV_NAME", choices, "")?,
             },
             Action::RestoreClaimRef(volume) => {
                 let claim = volume.claim.find(&self.input.claims);
@@ -289,7 +319,11 @@ impl<'a> Script<'a> {
                     is_precaution: true,
                     ..check
                 });
-                self.set_claim_ref(&volumes()?, volume, &format!(r#","uid":"{uid}""#))?
+                self.set_claim_ref(
+                    &volumes()?,
+                    std::slice::from_ref(volume),
+                    &format!(r#","uid":"{uid}""#),
+                )?
             }
             Action::RebindReleased(volume) => {
                 before.push(self.save_claim_of(volume)?);
@@ -397,18 +431,16 @@ impl<'a> Script<'a> {
         Some((before, self.command(&arguments)))
     }
 
-    /// Returns the arguments that point the `claimRef` of the PV `name` at the PVC of `volume`, with
-    /// further JSON `members`. If it were only cleared, any other Pending PVC could take the PV.
-    fn set_claim_ref(&self, name: &str, volume: &VolumeRef, members: &str) -> Option<String> {
-        let observed = self.input.volumes.get("", &volume.name);
-        let phase = match observed.and_then(|it| it.status.value()) {
-            Some(VolumeStatus::Available) => "Available",
-            Some(VolumeStatus::Failed) => "Failed",
-            _ => "Released",
-        };
+    /// Returns the arguments that point the `claimRef` of the PV `name`, which is one of `choices`,
+    /// at their PVC, with further JSON `members`. If it were only cleared, any other Pending PVC
+    /// could take the PV.
+    fn set_claim_ref(&self, name: &str, choices: &[VolumeRef], members: &str) -> Option<String> {
+        let volume = choices.first()?;
+        let phase = self.phase(volume);
+        let is_common = choices.iter().all(|it| self.phase(it) == phase);
         Some(format!(
             r#"patch pv {name} --type=json -p '[{},{{"op":"add","path":"/spec/claimRef","value":{{"namespace":"{}","name":"{}"{members}}}}}]'"#,
-            test_phase(phase),
+            test_phase(if is_common { phase } else { "PV_PHASE" }),
             safe_name(&volume.claim.namespace)?,
             safe_name(&volume.claim.name)?
         ))
@@ -612,23 +644,6 @@ impl<'a> Script<'a> {
         let validate = self.steps(&[Action::Validate(set.clone()).into()]);
         Some([vec![save], validate, vec![delete]].concat())
     }
-}
-
-/// Returns whether two consecutive steps can be done with one command.
-fn can_share_command(a: &PlannedStep, b: &PlannedStep) -> bool {
-    let is_named =
-        |volume: &VolumeRef| !is_unnamed(&volume.name) && !is_unnamed(&volume.claim.name);
-    !a.instruction.is_main()
-        && match (&a.action, &b.action) {
-            (Action::RetainVolume(a), Action::RetainVolume(b))
-            | (Action::ReserveVolume(a), Action::ReserveVolume(b))
-            | (Action::ReclaimVolume(a), Action::ReclaimVolume(b)) => is_named(a) && is_named(b),
-            (Action::CheckPending(a), Action::CheckPending(b))
-            | (Action::FindUsers(a), Action::FindUsers(b))
-            | (Action::DeleteClaim(a), Action::DeleteClaim(b))
-            | (Action::DeletePod(a), Action::DeletePod(b)) => a.namespace == b.namespace,
-            _ => false,
-        }
 }
 
 /// Classifies an action that the user has to perform or judge.

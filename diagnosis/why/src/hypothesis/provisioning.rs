@@ -355,7 +355,10 @@ impl HypothesisBuilder<'_> {
             // A manifest as the user wrote it has no status.
             let is_written = volume.provisioned == Some(false) && !volume.meta.has_manifest;
             volume.status.value().map_or(is_written, |status| {
-                matches!(status, VolumeStatus::Available | VolumeStatus::Released)
+                matches!(
+                    status,
+                    VolumeStatus::Available | VolumeStatus::Released | VolumeStatus::Failed
+                )
             }) && volume.provisioned != Some(true)
                 && !volume.meta.name.starts_with("pvc-")
         };

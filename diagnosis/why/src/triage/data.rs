@@ -133,9 +133,10 @@ fn with_stranded_volume(
         Kind::Pv.format_object(name),
     ];
     let is_pending = claim.status.is(ClaimStatus::Pending);
+    let phase = volume.unbound_phase();
     let finding = localized!(
-        "以前の PVC {claim_name} のデータは Released の PV {name} にあり、現在の PVC はそれを使いません。",
-        "The data of an earlier PVC {claim_name} is on the Released PV {name}, which the current PVC does not use."
+        "以前の PVC {claim_name} のデータは {phase} の PV {name} にあり、現在の PVC はそれを使いません。",
+        "The data of an earlier PVC {claim_name} is on the {phase} PV {name}, which the current PVC does not use."
     );
     let needs_attention = |diagnostic: &Diagnostic| {
         !matches!(
@@ -214,9 +215,10 @@ fn is_about_to_be_deleted(index: &Index<'_>, volume: &Volume) -> bool {
 pub(super) fn report_released(index: &Index<'_>, volume: &Volume) -> Diagnostic {
     let name = &volume.meta.name;
     let object = Kind::Pv.format_object(name);
+    let phase = volume.unbound_phase();
     let finding = localized!(
-        "PV {name} は Released のため、そのデータはどの Pod からも使えません。",
-        "PV {name} is Released, so no pod can use its data."
+        "PV {name} は {phase} のため、そのデータはどの Pod からも使えません。",
+        "PV {name} is {phase}, so no pod can use its data."
     );
     let reason = localized!(
         "PVC は削除されましたが、PV の claimRef はその UID を保持しています。",

@@ -692,3 +692,11 @@ fn the_pod_of_a_reserved_pv_is_deleted_before_its_stateful_set_is_scaled_back() 
     assert_contains(delete, "delete pod db-0");
     assert_contains(start, "--replicas=3");
 }
+
+#[test]
+fn a_failed_pv_is_given_back_like_a_released_one() {
+    let answer = diagnose(&recorded_dump("failed-pv"));
+    assert_contains(&answer.headline, "an earlier PVC with the same name");
+    let test = r#""path":"/status/phase","value":"Failed""#;
+    assert_commands(&answer.fixes[0], &["Retain", test]);
+}

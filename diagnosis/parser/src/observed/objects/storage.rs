@@ -188,6 +188,16 @@ impl Volume {
     pub fn is_released(&self) -> bool {
         self.status.is(VolumeStatus::Released) || self.status.is(VolumeStatus::Failed)
     }
+
+    /// Returns the phase of a PV that is not bound. It is taken to be Released unless the input
+    /// shows another.
+    pub fn unbound_phase(&self) -> &'static str {
+        match self.status.value() {
+            Some(VolumeStatus::Available) => "Available",
+            Some(VolumeStatus::Failed) => "Failed",
+            _ => "Released",
+        }
+    }
 }
 
 /// Whether the access modes are known and include ReadWriteMany or ReadOnlyMany.
