@@ -12,6 +12,7 @@ use super::values::{
 use crate::message::MessageKind;
 use std::collections::{HashMap, HashSet};
 use tsunagu_model::names::Name;
+use tsunagu_model::volume::ReclaimPolicy;
 
 impl ObservedState {
     /// Derives the current time from objects for which the input has both an age and a creation
@@ -325,7 +326,7 @@ fn remove_stale_events(observed: &mut ObservedState) {
 
     let is_stale = observed.events.iter().zip(&subjects).map(|(event, meta)| {
         let Some(meta) = meta else { return false };
-        if has_earlier_uid(event, meta) {
+        if has_earlier_uid(event, meta) || is_about_canceled_reclaim(event, observed) {
             return true;
         }
         let lifetime = lifetimes.get(&(event.kind, &meta.namespace, &meta.name));
@@ -357,6 +358,21 @@ fn has_earlier_uid(event: &Event, object: &Meta) -> bool {
     let times = (event.last_seen.timestamp).zip(object.creation_timestamp.timestamp);
     object.uid.as_ref().is_some_and(is_other)
         && times.is_some_and(|(last_seen, created)| last_seen <= created)
+}
+
+/// Returns whether an event reports a failure to delete the storage of a PV that has since been
+/// retained or bound again. Only a Released or Failed PV with the policy Delete is reclaimed.
+fn is_about_canceled_reclaim(event: &Event, observed: &ObservedState) -> bool {
+    let is_failure = event.kind == Kind::Pv
+        && (event.message.kind == MessageKind::DeleteFailed
+            || event.reason == "VolumeFailedDelete");
+    let volume = observed.volumes.get("", &event.name).filter(|_| is_failure);
+    volume.is_some_and(|volume| {
+        // A row of a table may have been printed before the PVC was deleted.
+        let is_current = volume.meta.has_manifest || event.described;
+        let is_reused = is_current && volume.status.is_some() && !volume.is_released();
+        !volume.is_terminating() && (is_reused || volume.reclaim.is(ReclaimPolicy::Retain))
+    })
 }
 
 /// Adds a margin of one eighth plus five seconds to an age, because kubectl rounds ages down.

@@ -1,9 +1,10 @@
 //! Tests that normal states, which resemble failures, are not reported as those failures.
 
+use crate::support::{diagnose, recorded_dump};
 use tsunagu_i18n::Lang;
 use tsunagu_parser::observed::Kind;
 use tsunagu_parser::read;
-use tsunagu_why::diagnose_all;
+use tsunagu_why::{Resolution, diagnose_all};
 
 #[test]
 fn a_job_needs_only_as_many_pods_as_it_has_completions_left() {
@@ -99,4 +100,14 @@ fn the_newest_of_several_default_classes_is_the_default() {
         commands.contains(r#""storageClassName":"gp3""#),
         "{commands}"
     );
+}
+
+#[test]
+fn a_failed_deletion_no_longer_counts_once_the_pv_is_bound_again() {
+    let retained = recorded_dump("rescued-pv-with-old-events");
+    let not_retained = retained.replace("ReclaimPolicy: Retain", "ReclaimPolicy: Delete");
+    assert_ne!(retained, not_retained);
+    for dump in [retained, not_retained] {
+        assert_eq!(diagnose(&dump).resolution, Resolution::Healthy);
+    }
 }
