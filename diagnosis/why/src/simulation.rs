@@ -381,6 +381,13 @@ impl Outcome {
             && nodes.all(|node| node.taints.is_none())
     }
 
+    /// Returns whether the scheduler reports a volume node affinity conflict, and has rejected other
+    /// nodes for the pod's own node selector or node affinity.
+    pub(crate) fn may_be_kept_off_by_selector(&self, blocker: &Blocker) -> bool {
+        let (has_conflict, others) = self.reported_reasons(blocker).unwrap_or_default();
+        has_conflict && others.iter().any(|it| it.wording.contains("selector"))
+    }
+
     /// Returns the scheduler's reasons, such as `Insufficient cpu`, if a lack of resources is all
     /// that keeps the blocked pod off the nodes that can access its volumes.
     pub(crate) fn resource_shortage(&self, blocker: &Blocker) -> Option<String> {

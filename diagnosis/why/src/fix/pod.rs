@@ -978,17 +978,7 @@ impl Context<'_> {
         if !self.has_disjoint_volumes(blocker) {
             let wrong_zone = self.conflicting_zone(blocker).filter(|_| !can_relax);
             if !can_relax && wrong_zone.is_none() && !self.has_local_volume() && !is_tainted {
-                let mut description = if self.has_zonal_volume() {
-                    localized!(
-                        "Pod のストレージがあるゾーンに、Pod の要件を満たすノードを追加します。",
-                        "Add a node that is in the same zone as the pod's storage and meets the pod's other requirements."
-                    )
-                } else {
-                    localized!(
-                        "ストレージがノードローカルではなくゾーン単位の場合は、そのゾーンに Pod を実行できるノードを追加します。",
-                        "If the storage is zonal, not node-local, add a node in its zone that can run the pod."
-                    )
-                };
+                let mut description = self.describe_new_node(blocker);
                 if is_full {
                     description = description.and(&localized!(
                         "または、そのゾーンのノードのリソースを空けます。",
@@ -1014,6 +1004,46 @@ impl Context<'_> {
                 ..plan.reword(|instruction| instruction.and(&consequence))
             }));
         }
+    }
+
+    /// Describes the node to add for a pod that cannot run where its volumes are. No node helps if
+    /// the volumes are in different places, or if the pod itself rules out their zone, so the
+    /// instruction starts with whichever of these the input leaves open.
+    fn describe_new_node(&self, blocker: &Blocker) -> Text {
+        let volumes = self.outcome.volumes(blocker);
+        let are_located = volumes.iter().all(|volume| {
+            let observed = self.input.volumes.get("", volume.spec.name.as_str());
+            observed.is_some_and(|it| it.topology.is_some() || it.meta.has_manifest)
+        });
+        let pod = blocker.refs.pod.and_then(|id| self.representative_pod(id));
+        let is_selector_simulated = are_located
+            && pod.is_some_and(|pod| pod.meta.has_manifest)
+            && self.input.nodes.iter().any(|node| !node.labels.is_empty());
+
+        let mut check = Text::default();
+        if volumes.len() > 1 && !are_located {
+            check = localized!(
+                "Pod の PV が別々のゾーンやノードにある場合は、データを 1 か所に移します。",
+                "If the pod's PVs are in different zones or on different nodes, move their data to one."
+            );
+        }
+        let fix = if self.outcome.may_be_kept_off_by_selector(blocker) && !is_selector_simulated {
+            localized!(
+                "PV のゾーンまたはノードを許可するよう、Pod の nodeSelector か affinity を変更します。すでに許可していれば、そのゾーンに Pod を実行できるノードを追加します。",
+                "Change the pod's nodeSelector or affinity to allow the PV's zone or node. If they already do, add a node in that zone that can run the pod."
+            )
+        } else if self.has_zonal_volume() {
+            localized!(
+                "Pod のストレージがあるゾーンに、Pod の要件を満たすノードを追加します。",
+                "Add a node that is in the same zone as the pod's storage and meets the pod's other requirements."
+            )
+        } else {
+            localized!(
+                "ストレージがノードローカルではなくゾーン単位の場合は、そのゾーンに Pod を実行できるノードを追加します。",
+                "If the storage is zonal, not node-local, add a node in its zone that can run the pod."
+            )
+        };
+        check.and(&fix)
     }
 
     /// Returns the zone label in a pod's `nodeSelector` if the pod's volumes are in another zone.

@@ -1,6 +1,6 @@
 //! Tests the explanations and fixes for pods that cannot be scheduled.
 
-use crate::support::{case, report};
+use crate::support::{assert_starts_with, case, diagnose, report};
 
 /// Asserts that the diagnosis of `input` contains `expected` and does not contain `unexpected`.
 #[track_caller]
@@ -117,4 +117,28 @@ fn scheduling_diagnoses_claim_only_what_the_input_shows() {
     ] {
         assert_says(&case(name).text(), expected, unexpected);
     }
+}
+
+#[test]
+fn the_first_fix_for_a_zone_starts_with_what_would_make_a_new_node_useless() {
+    let first_fix = |input: &str| diagnose(input).fixes.remove(0).description;
+    let excluded = case("field/zone-excluded-by-pod").text();
+    assert_starts_with(&first_fix(&excluded), "Change the pod's nodeSelector");
+
+    let pod_with = |claims: &[&str]| {
+        let volumes = claims.iter().map(|name| {
+            format!("  {name}:\n    Type: PersistentVolumeClaim\n    ClaimName: {name}\n")
+        });
+        format!(
+            "Name: db-0\nNamespace: shop\nNode: <none>\nStatus: Pending\nVolumes:\n{}Events:\n  \
+             Warning  FailedScheduling  4m  default-scheduler  0/3 nodes are available: \
+             3 node(s) had volume node affinity conflict.\n",
+            String::from_iter(volumes)
+        )
+    };
+    assert_starts_with(&first_fix(&pod_with(&["data"])), "If the storage is zonal");
+    assert_starts_with(
+        &first_fix(&pod_with(&["data", "logs"])),
+        "If the pod's PVs are in different",
+    );
 }
