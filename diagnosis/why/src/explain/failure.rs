@@ -270,13 +270,7 @@ impl<'a> DiagnosticBuilder<'a> {
             .unwrap_or_else(|| self.describe_operation_error(operation, message, node, objects));
 
         if matches!(operation, Operation::FinalizeVolume(_)) {
-            self.set_next_step(
-                "kubectl get volumeattachment".into(),
-                localized!(
-                    "ボリュームがまだアタッチされているか",
-                    "whether the volume is still attached"
-                ),
-            );
+            self.ask_whether_attached();
         }
         self.set_cause(cause, headline);
         self.set_stuck_outlook(localized!(
@@ -840,6 +834,20 @@ impl<'a> DiagnosticBuilder<'a> {
         );
         self.add_reason(reason)
             .citing(&[(meta.line, meta.line), lines(&meta.finalizers)]);
+        // The attacher keeps its finalizer on a PV until the last VolumeAttachment is gone.
+        if (meta.foreign_finalizers()).is_some_and(|all| all.contains("external-attacher/")) {
+            self.ask_whether_attached();
+        }
+    }
+
+    fn ask_whether_attached(&mut self) {
+        self.set_next_step(
+            "kubectl get volumeattachment".into(),
+            localized!(
+                "ボリュームがまだアタッチされているか",
+                "whether the volume is still attached"
+            ),
+        );
     }
 
     /// Explains a volume that has stayed attached to a reachable node for too long.

@@ -497,9 +497,10 @@ impl HypothesisBuilder<'_> {
         } else {
             let claim_ref = volume.claim_ref();
             let claim_deleted = claim_ref.is_some_and(|(namespace, claim)| {
-                self.observed.claims.get(namespace, claim).is_none()
-                    && (self.observed.lacks_claim(namespace, claim)
-                        || !self.assume_likely(Question::ClaimExists(claim.into())))
+                !volume.is_bound()
+                    || (self.observed.claims.get(namespace, claim).is_none()
+                        && (self.observed.lacks_claim(namespace, claim)
+                            || !self.assume_likely(Question::ClaimExists(claim.into()))))
             });
             if claim_deleted {
                 assume(&mut self.volume(id).status, VolumeStatus::Released);

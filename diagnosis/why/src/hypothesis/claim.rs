@@ -128,6 +128,13 @@ impl HypothesisBuilder<'_> {
         let (id, _) = self.add_bound_claim(name, None);
         let mut consumers = self.consumers(name);
         consumers.retain(|consumer| self.evidence.lifecycle(consumer) != PodLifecycle::Unscheduled);
+        // Pods hold a PVC only through its protection finalizer.
+        if !claim
+            .meta
+            .may_have_finalizer("kubernetes.io/pvc-protection")
+        {
+            consumers.clear();
+        }
         // Sort the active pods first, then the finished ones, then the Terminating ones.
         consumers.sort_by_key(|consumer| {
             (

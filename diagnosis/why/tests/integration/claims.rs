@@ -1,8 +1,8 @@
 //! Tests the explanations and fixes for PVCs and PVs.
 
 use crate::support::{assert_contains, assert_starts_with, warnings};
-use crate::support::{diagnose_case, first_diagnostic};
-use tsunagu_why::Resolution;
+use crate::support::{diagnose_case, diagnose_object, first_diagnostic};
+use tsunagu_why::{Cause, Resolution};
 
 #[test]
 fn the_namespace_is_named_only_if_the_name_is_ambiguous() {
@@ -103,4 +103,24 @@ fn the_next_step_for_an_ephemeral_pvc_that_does_not_exist_inspects_the_pod() {
 fn a_pending_resize_does_not_imply_that_a_pod_uses_the_pvc() {
     let item = first_diagnostic("synthetic/filesystem-expansion-pending-pods-not-shown");
     assert_starts_with(&item.outlook, "If a pod is using PVC index,");
+}
+
+#[test]
+fn a_protection_finalizer_is_blamed_only_if_the_object_has_it() {
+    let answer = first_diagnostic("field/pv-held-by-attacher");
+    assert_eq!(answer.cause, Cause::Finalizer);
+    assert_contains(&answer.headline, "external-attacher/disk-csi-example");
+
+    let cause_with = |finalizer: &str| {
+        let claim = format!(
+            "Name: data\nNamespace: shop\nStorageClass: disk\nStatus: Terminating (lasts 3h)\n\
+             Volume: pv-1\nFinalizers: [{finalizer}]\nUsed By: web-0\nEvents: <none>\n"
+        );
+        diagnose_object(&claim, "pvc/data").cause
+    };
+    assert_eq!(
+        cause_with("kubernetes.io/pvc-protection"),
+        Cause::InUseProtection
+    );
+    assert_eq!(cause_with("example.com/backup"), Cause::Finalizer);
 }

@@ -51,6 +51,11 @@ impl Meta {
         self.deletion_requested_at.as_ref()?.value.max_age_secs()
     }
 
+    /// Returns whether it has a finalizer, or the input does not show its finalizers.
+    pub fn may_have_finalizer(&self, name: &str) -> bool {
+        (self.finalizers.as_ref()).is_none_or(|all| all.value.iter().any(|it| it == name))
+    }
+
     /// Returns its finalizers as a comma-separated list, or `None` if there are none. The PVC and
     /// PV protection finalizers are omitted, because Kubernetes removes them automatically.
     pub fn foreign_finalizers(&self) -> Option<String> {

@@ -177,9 +177,7 @@ impl Volume {
     /// Returns whether it is bound to a PVC. The status of a Terminating PV hides that, but
     /// Kubernetes removes its protection finalizer as soon as it is no longer bound.
     pub fn is_bound(&self) -> bool {
-        let is_protection = |name: &String| name == "kubernetes.io/pv-protection";
-        let is_protected =
-            (self.meta.finalizers.value()).is_none_or(|all| all.iter().any(is_protection));
+        let is_protected = self.meta.may_have_finalizer("kubernetes.io/pv-protection");
         self.status.is(VolumeStatus::Bound) || (self.is_terminating() && is_protected)
     }
 
