@@ -29,7 +29,9 @@ mod storage;
 mod unobserved;
 
 pub use availability::{Outage, Reversal};
-pub use loss::{Loss, LossCause, LossKind, concurrent_writers, rebind_instructions};
+pub use loss::{
+    Loss, LossCause, LossKind, concurrent_writers, describe_empty_volumes, rebind_instructions,
+};
 pub use unobserved::Unobserved;
 
 use analysis::Analysis;
@@ -176,10 +178,10 @@ pub struct Binding<'s> {
     pub after: Destination,
     /// Whether only its name suggests that a StatefulSet creates it again.
     pub is_template_assumed: bool,
-    /// Whether it gets a new volume that no snapshot or other source fills.
-    pub(crate) is_empty: bool,
-    /// If it gets a new volume, the Released PVs that may have its data from an installation under
-    /// another name or in another namespace.
+    /// Whether it gets neither an existing PV nor the data of a snapshot or another source.
+    pub is_empty: bool,
+    /// If it gets a new volume, the PVs that may have its data from an earlier PVC: one of its name,
+    /// or one of an installation under another name or in another namespace.
     pub predecessors: Vec<&'s Volume>,
     /// If it gets a new volume, the Available PVs that may have its data.
     pub unused_volumes: Vec<&'s Volume>,

@@ -1,6 +1,7 @@
 //! A loss of data, and the sentences that describe it.
 
 use crate::{Binding, Effects};
+use std::collections::BTreeSet;
 use tsunagu_convert::VolumeRef;
 use tsunagu_convert::text::{format_list, format_pods, list_names};
 use tsunagu_i18n::{Text, localized};
@@ -191,29 +192,7 @@ impl Effects<'_> {
         self.losses.iter().filter(|loss| !loss.is_ephemeral)
     }
 
-    /// Describes each PVC that gets an empty volume although an Available PV may have its data.
-    /// `namespace` is as for [`Loss::description`].
-    #[must_use]
-    pub fn describe_unused_volumes(&self, namespace: &str) -> Vec<Text> {
-        let describe = |binding: &Binding<'_>| {
-            let (claim, unused) = (binding.claim.name_from(namespace), &binding.unused_volumes);
-            let Text { ja, en } = list_names(unused.iter().map(|it| &*it.meta.name));
-            let volumes = if unused.len() == 1 { "PV" } else { "PVs" };
-            localized!(
-                "PVC {claim} には、新しい空のボリュームが割り当てられます。そのデータは、Available の PV {ja} にあるかもしれません。",
-                "PVC {claim} gets a new, empty volume. Its data may be on the Available {volumes} {en}."
-            )
-        };
-        let bindings = self.bindings.iter();
-        Vec::from_iter(
-            bindings
-                .filter(|it| !it.unused_volumes.is_empty())
-                .map(describe),
-        )
-    }
-
-    /// Says that the volume that a change creates is empty, unless the description of a loss or of
-    /// an unused volume does.
+    /// Says that the volume that a change creates is empty, unless the description of a loss does.
     #[must_use]
     pub fn describe_new_volume(&self) -> Option<Text> {
         // The input may not show the PVC that the volume is for.
@@ -223,8 +202,7 @@ impl Effects<'_> {
                 && loss.cause != LossCause::TerminatingVolume
                 && !loss.has_other_volume
         };
-        let is_described = self.persistent_losses().any(says_empty)
-            || self.bindings.iter().any(|it| !it.unused_volumes.is_empty());
+        let is_described = self.persistent_losses().any(says_empty);
         (self.creates_volume && is_empty && !is_described)
             .then(|| localized!("新しいボリュームは空です。", "A new volume starts empty."))
     }
@@ -265,6 +243,37 @@ impl Effects<'_> {
         let sentences = [(claims, ephemeral), (pods, empty_dirs)].into_iter();
         (sentences.filter_map(|(names, text)| (!names.is_empty()).then_some(text))).collect()
     }
+}
+
+/// Says that a new volume for these unbound or missing PVCs is empty, and guesses which PVs have
+/// their data. Returns `None` if there are no PVCs. `namespace` is as for [`Loss::description`].
+#[must_use]
+pub fn describe_empty_volumes(bindings: &[&Binding<'_>], namespace: &str) -> Option<Text> {
+    let claims = BTreeSet::from_iter(bindings.iter().map(|it| it.claim.name_from(namespace)));
+    let Text { ja, en } = list_names(claims.iter().map(String::as_str));
+    let caution = match claims.len() {
+        0 => return None,
+        1 => localized!(
+            "プロビジョニングされると、PVC {ja} には新しい空のボリュームが割り当てられます。",
+            "If provisioned, PVC {en} gets a new, empty volume."
+        ),
+        _ => localized!(
+            "プロビジョニングされると、PVC {ja} には新しい空のボリュームが割り当てられます。",
+            "If provisioned, PVCs {en} get new, empty volumes."
+        ),
+    };
+    let volumes = (bindings.iter()).flat_map(|it| it.predecessors.iter().chain(&it.unused_volumes));
+    let volumes = BTreeSet::from_iter(volumes.map(|it| it.meta.name.as_str()));
+    let kind = match volumes.len() {
+        0 => return Some(caution),
+        1 => "PV",
+        _ => "PVs",
+    };
+    let Text { ja, en } = list_names(volumes);
+    Some(caution.and(&localized!(
+        "以前のデータは PV {ja} にあるかもしれません。",
+        "Earlier data may be on {kind} {en}."
+    )))
 }
 
 /// Returns the warning that two pods write to a PV. Only a simulation finds that, as it depends on

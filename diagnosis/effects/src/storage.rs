@@ -5,7 +5,7 @@
 
 use crate::analysis::{Analysis, Fate};
 use crate::{Binding, Destination, Loss, LossCause, LossKind};
-use tsunagu_convert::{ObjectRef, VolumeRef, mismatches, name_ordinal};
+use tsunagu_convert::{ObjectRef, VolumeRef, affinity, mismatches, name_ordinal};
 use tsunagu_model::cluster::Rule;
 use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_parser::observed::{
@@ -477,8 +477,9 @@ impl<'s> Analysis<'_, 's> {
             && (unseen_set.is_some() || self.may_have_template(claim, &user));
         let is_created = state.creation.is_some() || template.is_some() || is_template_assumed;
 
+        let is_from_template = (!exists || state.observed.is_none()) && state.creation.is_none();
         let spec = (template.map(|(_, template)| template))
-            .filter(|_| !exists && state.creation.is_none())
+            .filter(|_| is_from_template)
             .or(state.observed);
         let mut earlier = self.index.unbound_volumes(&claim.namespace, &claim.name);
         let reserved = (self.reserved.get(claim))
@@ -500,14 +501,20 @@ impl<'s> Analysis<'_, 's> {
             Some(name) => Destination::Volume(name.into()),
             None => Destination::Empty,
         };
-        let pending = (state.observed).filter(|_| after == Destination::Empty && !is_removed);
-        let has_no_source = state.creation != Some(Creation::MatchingVolume)
-            && !state.observed.is_some_and(|it| it.has_data_source);
-        let is_empty = after == Destination::Empty && has_no_source;
-        let unbound = state.observed.filter(|claim| {
-            is_empty && self.index.volume_of(claim).is_none() && state.volume.is_none()
-        });
-        let unmatched = unbound.filter(|it| !self.takes_static_volume(it));
+        let has_source = state.creation == Some(Creation::MatchingVolume)
+            || spec.is_some_and(|it| it.has_data_source);
+        let is_unbound = state.volume.is_none();
+        let is_empty = !matches!(after, Destination::Volume(_))
+            && !has_source
+            && !(is_unbound && spec.is_some_and(|it| self.takes_static_volume(it)));
+        let is_provisioned = is_empty && is_unbound && after == Destination::Empty;
+        let unmatched =
+            (state.observed).filter(|it| is_provisioned && self.index.volume_of(it).is_none());
+        let mut predecessors = Vec::new();
+        if is_provisioned {
+            predecessors.extend(self.index.unbound_volumes(&claim.namespace, &claim.name));
+            predecessors.extend(self.index.predecessors(claim));
+        }
         Some(Binding {
             claim: claim.clone(),
             unused_volumes: unmatched.map_or(Vec::new(), |it| self.index.closest_matches(it)),
@@ -516,17 +523,27 @@ impl<'s> Analysis<'_, 's> {
             after,
             is_template_assumed,
             is_empty,
-            predecessors: Vec::from_iter(pending.iter().flat_map(|it| self.index.predecessors(it))),
+            predecessors,
         })
     }
 
     /// Returns whether an unbound PVC binds to a PV that matches it. Left to itself it does, unless
-    /// it names another PV or has already been passed to a provisioner.
+    /// it names another PV or has already been passed to a provisioner. A provisioner also steps in
+    /// if other PVCs take the matching PVs, or if the pod cannot run where those are.
     fn takes_static_volume(&self, claim: &Claim) -> bool {
-        !self.effects.creates_volume
+        let matches = self.index.exact_matches(claim);
+        let is_certain = || {
+            let unbound = self.claims.values().filter(|it| it.volume.is_none());
+            let unrestricted = matches.iter().filter(|it| affinity(it).is_none());
+            !self.index.may_provision(claim) || unrestricted.count() >= unbound.count()
+        };
+        // Without the request, the input does not show the spec that the PVs have to match.
+        claim.request.is_some()
+            && !self.effects.creates_volume
             && non_empty(&claim.volume).is_none()
             && claim.provisioner.is_none()
-            && !self.index.exact_matches(claim).is_empty()
+            && !matches.is_empty()
+            && is_certain()
     }
 
     /// Returns whether a Pending PVC names a PV that does not exist, so that it can bind only to a

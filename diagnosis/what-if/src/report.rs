@@ -121,7 +121,9 @@ impl Report<'_, '_> {
             };
 
         let mut cautions = self.effects.describe_scratch_data("");
-        cautions.extend(self.effects.describe_unused_volumes(""));
+        let bindings = self.effects.bindings.iter();
+        let passed_over = Vec::from_iter(bindings.filter(|it| !it.unused_volumes.is_empty()));
+        cautions.extend(effects::describe_empty_volumes(&passed_over, ""));
         cautions.extend(self.effects.describe_shared_disks());
         cautions.extend(self.effects.outages.iter().map(|it| it.description()));
         cautions.extend(earlier.iter().map(|loss| loss.headline()));

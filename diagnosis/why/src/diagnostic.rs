@@ -208,6 +208,8 @@ pub(crate) struct Diagnostic {
     /// Whether and when the problem resolves. `None` if that follows from `resolution` and
     /// `recovery_secs`.
     pub(crate) outlook: Option<Text>,
+    /// The caution that a new volume will be empty, which follows the outlook.
+    pub(crate) empty_volume: Option<Text>,
     /// The causal chain, from the object to the root cause.
     pub(crate) reasons: Vec<Reason>,
     /// See [`LocalizedDiagnostic::deletes`].
@@ -262,7 +264,7 @@ pub struct LocalizedDiagnostic {
     /// What is blocked, and by what.
     #[serde(rename = "summary")]
     pub headline: String,
-    /// A sentence that says whether and when the problem resolves.
+    /// Whether and when the problem resolves, and whether a new volume will be empty.
     pub outlook: String,
     /// The causal chain, from the object to the root cause.
     #[serde(rename = "evidence")]
@@ -387,6 +389,7 @@ impl Diagnostic {
             is_likely: false,
             root_cause: None,
             outlook: None,
+            empty_volume: None,
             reasons: Vec::new(),
             deletes: Vec::new(),
             fixes: Vec::new(),
@@ -409,12 +412,20 @@ impl Diagnostic {
 
     /// Returns the diagnosed object. Its kind is [`Kind::Other`] if there is none.
     pub(crate) fn subject(&self) -> ObjectRef {
-        let (kind, name) = self.object.split_once('/').unwrap_or_default();
-        ObjectRef::new(
-            Kind::from_name(kind),
-            &self.namespace,
-            name.trim_end_matches('?'),
-        )
+        self.resolve(&self.object)
+    }
+
+    /// Returns the diagnosed object, followed by those that have the same problem.
+    pub(crate) fn subjects(&self) -> impl Iterator<Item = ObjectRef> {
+        let objects = [&self.object].into_iter().chain(&self.also_affected);
+        objects.map(|object| self.resolve(object))
+    }
+
+    /// Parses `kind/name` or `namespace/kind/name`.
+    fn resolve(&self, object: &str) -> ObjectRef {
+        let (prefix, name) = object.rsplit_once('/').unwrap_or_default();
+        let (namespace, kind) = prefix.split_once('/').unwrap_or((&self.namespace, prefix));
+        ObjectRef::new(Kind::from_name(kind), namespace, name.trim_end_matches('?'))
     }
 
     /// Returns whether one of the reasons involves an object, given as `kind/name`.

@@ -21,8 +21,7 @@ pub(crate) use estimate::qualify_recovery;
 pub(crate) use safety::Fix;
 pub(crate) use simulation::Simulation;
 pub(crate) use volume::{
-    assign_volume, equal_candidates, name_unused_volumes, reclaim, recreate_volumes,
-    return_to_released, unused_volumes,
+    assign_volume, equal_candidates, reclaim, recreate_volumes, return_to_released,
 };
 
 use crate::diagnostic::action::Action;
@@ -70,16 +69,9 @@ pub(crate) fn check_diagnostics(
     diagnostics: Vec<Diagnostic>,
 ) -> Vec<CheckedDiagnostic> {
     let index = Index::new(observed);
-    let check = |mut diagnostic: Diagnostic| {
-        // A fix either gives an unbound PVC one of these PVs, or names them in a caution.
-        if diagnostic.fixes.is_empty() {
-            let unused = unused_volumes(&index, &diagnostic.subject());
-            diagnostic = name_unused_volumes(diagnostic, unused);
-        }
-        CheckedDiagnostic {
-            fixes: check_all(&index, &diagnostic),
-            diagnostic,
-        }
+    let check = |diagnostic| CheckedDiagnostic {
+        fixes: check_all(&index, &diagnostic),
+        diagnostic,
     };
     diagnostics.into_iter().map(check).collect()
 }
@@ -88,7 +80,12 @@ pub(crate) fn check_diagnostics(
 /// risk, the first one does only that.
 pub(crate) fn check_all(index: &Index<'_>, diagnostic: &Diagnostic) -> Vec<Fix> {
     let subject = diagnostic.subject();
-    let plans = expand_rules(index, diagnostic).into_iter();
+    let plans = expand_rules(index, diagnostic)
+        .into_iter()
+        .map(|plan| Plan {
+            is_empty_volume_announced: diagnostic.empty_volume.is_some(),
+            ..plan
+        });
     let mut fixes = Vec::from_iter(plans.map(|plan| Fix::check(index, &subject, plan)));
     if diagnostic.resolution != Resolution::Healthy && fixes.first().is_none_or(Fix::loses_data) {
         let follow_up = localized!(

@@ -2,6 +2,7 @@
 
 mod data;
 mod drain;
+mod empty_volume;
 mod etcd;
 mod grouping;
 mod healthy;
@@ -123,7 +124,9 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
         diagnostics.extend(last_resort::diagnose_api_server(observed));
     }
     sort_by_severity(&mut diagnostics);
-    grouping::group_by_root_cause(&evidence, diagnostics)
+    let mut diagnostics = grouping::group_by_root_cause(&evidence, diagnostics);
+    empty_volume::announce(&evidence, &mut diagnostics);
+    diagnostics
 }
 
 /// Returns whether a diagnostic has neither a cause nor a known error.

@@ -238,33 +238,33 @@ impl<'s> Index<'s> {
         let Some((namespace, name)) = volume.claim_ref().filter(|_| volume.is_released()) else {
             return false;
         };
-        let mut sets = self.observed.stateful_sets.in_namespace(namespace);
-        let is_own = volume.refers_to(claim);
         let is_other_replica = [name, claim.name()]
             .map(name_ordinal)
             .iter()
             .all(Option::is_some)
             && !is_same_replica(name, claim.name())
             && text(&claim.volume) != Some(&volume.meta.name);
-        !is_own
-            && (is_other_replica
-                || self
-                    .observed
-                    .claims
-                    .get(namespace, name)
-                    .is_some_and(|other| other.status.is_some())
-                || sets.any(|set| set.creates_claim(name)))
+        !volume.refers_to(claim) && (is_other_replica || self.is_in_demand(namespace, name))
+    }
+
+    /// Returns whether a PVC exists, or a StatefulSet is going to create it.
+    fn is_in_demand(&self, namespace: &str, name: &str) -> bool {
+        let claim = self.observed.claims.get(namespace, name);
+        let mut sets = self.observed.stateful_sets.in_namespace(namespace);
+        claim.is_some_and(|it| it.status.is_some()) || sets.any(|set| set.creates_claim(name))
     }
 
     /// Returns the Released PVs that may have the data of a replica's PVC from before a reinstall
     /// either in another namespace or under another name. Most charts call their template `data`,
     /// so a PV that differs in both belongs to another application.
-    pub fn predecessors(&self, claim: &Claim) -> impl Iterator<Item = &'s Volume> {
+    pub fn predecessors(&self, claim: &ObjectRef) -> impl Iterator<Item = &'s Volume> {
         self.released().filter(move |volume| {
             volume.claim_ref().is_some_and(|(namespace, name)| {
-                is_same_replica(name, claim.name())
-                    && (name == claim.name()) != claim.meta.may_be_in(namespace)
-            }) && !self.has_other_owner(volume, claim)
+                let shares_namespace = ["", namespace].contains(&claim.namespace.as_str());
+                is_same_replica(name, &claim.name)
+                    && (name == claim.name) != shares_namespace
+                    && !self.is_in_demand(namespace, name)
+            })
         })
     }
 

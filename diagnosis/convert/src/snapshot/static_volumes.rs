@@ -91,15 +91,17 @@ impl<'s> Index<'s> {
     }
 
     /// Returns the static PVs whose data a PVC may be meant to get: the exact matches, or else the near
-    /// ones, or else all of them if nothing can provision the PVC. Those that are reserved for a
-    /// missing PVC of its name follow.
+    /// ones, or else those of its StorageClass, or all if nothing can provision the PVC. Those that
+    /// are reserved for a missing PVC of its name follow.
     pub fn closest_matches(&self, claim: &Claim) -> Vec<&'s Volume> {
         let mut volumes = self.exact_matches(claim);
         if volumes.is_empty() {
             volumes = self.near_matches(claim);
         }
-        if volumes.is_empty() && !self.may_provision(claim) {
+        if volumes.is_empty() {
             volumes.clone_from(&self.static_volumes);
+            volumes
+                .retain(|it| text(&it.class) == text(&claim.class) || !self.may_provision(claim));
         }
         // A `claimRef` may have the wrong namespace.
         volumes.extend(self.unbound.values().flatten().filter(|volume| {
@@ -113,7 +115,7 @@ impl<'s> Index<'s> {
 
     /// Returns whether a PVC has a StorageClass with a provisioner, or may have, and does not ask
     /// for an existing PV by name or by label.
-    fn may_provision(&self, claim: &Claim) -> bool {
+    pub fn may_provision(&self, claim: &Claim) -> bool {
         if claim.has_selector() || non_empty(&claim.volume).is_some() {
             return false;
         }

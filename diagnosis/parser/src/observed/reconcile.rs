@@ -14,6 +14,9 @@ use std::collections::{HashMap, HashSet};
 use tsunagu_model::names::Name;
 use tsunagu_model::volume::ReclaimPolicy;
 
+/// The terms, in lowercase, with which a provisioning error refers to the data source of its PVC.
+const DATA_SOURCE_TERMS: [&str; 5] = ["datasource", "data source", "snapshot", "clone", "populat"];
+
 impl ObservedState {
     /// Derives the current time from objects for which the input has both an age and a creation
     /// timestamp.
@@ -209,7 +212,8 @@ impl ObservedState {
         }
     }
 
-    /// Infers the node, the namespace or the owner of a pod from an event.
+    /// Infers the node, the namespace or the owner of a pod, or the data source of a PVC, from an
+    /// event.
     fn infer_from_event(&mut self, index: usize) {
         let event = &self.events[index];
         let line = event.lines.0;
@@ -252,6 +256,15 @@ impl ObservedState {
                     && pod.meta.namespace.is_empty()
                 {
                     pod.meta.namespace = namespace.into();
+                }
+            }
+            // Tables and events do not show `spec.dataSource`, but an error may be about it.
+            MessageKind::ProvisioningFailed => {
+                let text = event.message.text.to_ascii_lowercase();
+                if let Some(claim) = self.claims.get_mut(&event.namespace, &event.name)
+                    && !claim.meta.has_manifest
+                {
+                    claim.has_data_source |= DATA_SOURCE_TERMS.iter().any(|it| text.contains(it));
                 }
             }
             MessageKind::PodCreated => {

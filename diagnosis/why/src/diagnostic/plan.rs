@@ -97,6 +97,8 @@ pub(crate) struct Plan {
     pub(crate) rule: Option<&'static Rule>,
     /// The Released PVs that the plan means to do without.
     pub(crate) abandoned: Vec<String>,
+    /// Whether the answer already says that a new volume is empty.
+    pub(crate) is_empty_volume_announced: bool,
     /// Whether the cause is only likely, so that no command may change anything.
     pub(crate) is_tentative: bool,
     /// What the simulator has shown, if the plan was simulated.
@@ -148,6 +150,7 @@ impl Plan {
     /// Creates a plan whose steps have their standard sentences.
     pub(crate) fn from_actions(actions: impl IntoIterator<Item = Action>) -> Plan {
         Plan {
+            is_empty_volume_announced: false,
             steps: actions.into_iter().map(PlannedStep::from).collect(),
             risks: Vec::new(),
             notes: Vec::new(),

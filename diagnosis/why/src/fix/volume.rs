@@ -2,17 +2,15 @@
 
 use crate::diagnostic::action::{Action, Advice, ClaimEdit, Manifest};
 use crate::diagnostic::plan::PlannedStep;
-use crate::diagnostic::{Diagnostic, ManualStep, Plan, RiskKind};
+use crate::diagnostic::{ManualStep, Plan, RiskKind};
 use crate::text::localized;
 use std::collections::BTreeMap;
 use tsunagu_convert::shell::{cluster_options, is_plain, safe_name};
-use tsunagu_convert::text::list_names;
 use tsunagu_convert::{Index, ObjectRef, VolumeRef, is_accessible, is_same_replica, mismatches};
-use tsunagu_effects::{Change, Destination, Effects};
+use tsunagu_effects::{Destination, Effects};
 use tsunagu_i18n::Text;
 use tsunagu_parser::observed::{
-    Claim, ClaimStatus, FormatObject, Kind, Observation, ObservedState, Volume, lines, non_empty,
-    text,
+    Claim, ClaimStatus, Kind, Observation, ObservedState, Volume, non_empty, text,
 };
 use tsunagu_parser::unnamed::Unnamed;
 
@@ -40,40 +38,6 @@ pub(crate) fn reclaim(index: &Index<'_>, namespace: &str, claim: &str) -> Option
     let volume = earlier_volume(index, namespace, claim, requested)?;
     (status.is_none_or(|status| *status == ClaimStatus::Pending))
         .then_some(Action::ReclaimVolume(volume))
-}
-
-/// Returns the unbound PVs that may have the data of an object's unbound PVCs, and that those do not
-/// get if they are left to themselves.
-pub(crate) fn unused_volumes<'s>(index: &Index<'s>, subject: &ObjectRef) -> Vec<&'s Volume> {
-    let effects = Effects::of(index, &[Change::Unblock(subject.clone())]);
-    let mut volumes = Vec::new();
-    for binding in effects.bindings {
-        if binding.before.is_none() && binding.after == Destination::Empty {
-            volumes.extend(index.unbound_volumes(&binding.claim.namespace, &binding.claim.name));
-            volumes.extend(binding.unused_volumes.iter().chain(&binding.predecessors));
-        }
-    }
-    volumes
-}
-
-/// Adds [`unused_volumes`] to the evidence of a diagnostic, unless it mentions them already.
-pub(crate) fn name_unused_volumes(diagnostic: Diagnostic, mut volumes: Vec<&Volume>) -> Diagnostic {
-    let object = |volume: &&Volume| Kind::Pv.format_object(&volume.meta.name);
-    volumes.sort_by_key(|volume| &volume.meta.name);
-    volumes.dedup_by_key(|volume| &volume.meta.name);
-    volumes.retain(|volume| !diagnostic.mentions(&object(volume)));
-    let Some(first) = volumes.first() else {
-        return diagnostic;
-    };
-    let Text { ja, en } = list_names(volumes.iter().map(|it| &*it.meta.name));
-    let reason = localized!(
-        "新しいボリュームは空です。データは、未バインドの PV にあるかもしれません: {ja}",
-        "A new volume starts empty. The data may be on an unbound PV: {en}."
-    );
-    diagnostic
-        .with_reason(reason)
-        .about(&Vec::from_iter(volumes.iter().map(object)))
-        .citing(&[lines(&first.status)])
 }
 
 /// Returns the Released PVs that are as likely as `closest` to have the data of a PVC, including

@@ -135,6 +135,7 @@ impl CheckedDiagnostic {
             .rule()
             .map(|rule| known_error::confirmation(rule, &diagnostic, observed, lang));
         let fixes = fixes.into_iter().map(|fix| fix.localized(observed, lang));
+        let empty_volume = diagnostic.empty_volume.clone().unwrap_or_default();
         LocalizedDiagnostic {
             object: diagnostic.object.clone(),
             namespace: diagnostic.namespace.clone(),
@@ -142,7 +143,7 @@ impl CheckedDiagnostic {
             recovery_secs: diagnostic.recovery_secs,
             cause: diagnostic.cause,
             headline: diagnostic.headline().get(lang).into(),
-            outlook: diagnostic.outlook().get(lang).into(),
+            outlook: diagnostic.outlook().and(&empty_volume).get(lang).into(),
             reasons: reasons.chain(background).collect(),
             deletes: diagnostic.deletes.clone(),
             fixes: fixes.collect(),

@@ -9,7 +9,6 @@ use crate::simulation::Resolution;
 use crate::text::localized;
 use std::collections::BTreeSet;
 use tsunagu_catalog::Operation;
-use tsunagu_convert::ObjectRef;
 use tsunagu_convert::text::{format_english_list, format_list, format_pods};
 use tsunagu_parser::message::MessageKind;
 use tsunagu_parser::observed::{ClaimStatus, FormatObject, Kind, Observation, non_empty};
@@ -50,8 +49,6 @@ struct Problem<'s> {
     storage: Vec<String>,
     /// The PVs of those PVCs that the answer warns about, and that its fix does not take care of.
     at_risk: Vec<&'s str>,
-    /// The diagnosed objects of the problems that it has absorbed.
-    members: Vec<ObjectRef>,
     is_pod: bool,
     is_blocked: bool,
 }
@@ -77,10 +74,7 @@ pub(super) fn group_by_root_cause(
             groups.push(problem);
         }
     }
-    let mut groups: Vec<_> = groups
-        .into_iter()
-        .map(|group| group.into_diagnostic(evidence))
-        .collect();
+    let mut groups: Vec<_> = groups.into_iter().map(|group| group.diagnostic).collect();
     groups.iter_mut().for_each(name_members);
     groups
 }
@@ -123,28 +117,13 @@ impl<'s> Problem<'s> {
             other_commands: commands(true),
             storage,
             at_risk,
-            members: Vec::new(),
             is_pod,
             is_blocked: subject.is_some_and(|subject| evidence.is_blocked(subject)),
             diagnostic,
         }
     }
 
-    /// Returns the diagnostic of a group. Its fix does not warn about the PVs of the other members.
-    fn into_diagnostic(self, evidence: &Evidence<'s>) -> Diagnostic {
-        let unused = |subject: &ObjectRef| fix::unused_volumes(&evidence.index, subject);
-        let mut volumes = Vec::from_iter(self.members.iter().flat_map(unused));
-        if volumes.is_empty() {
-            return self.diagnostic;
-        }
-        let own = unused(&self.diagnostic.subject());
-        volumes.retain(|volume| !own.iter().any(|it| std::ptr::eq(*it, *volume)));
-        fix::name_unused_volumes(self.diagnostic, volumes)
-    }
-
     fn absorb(&mut self, member: Problem<'s>) {
-        self.members.push(member.diagnostic.subject());
-        self.members.extend(member.members);
         if member.diagnostic.namespace == self.diagnostic.namespace {
             self.storage.extend(member.storage);
         }

@@ -312,8 +312,10 @@ fn a_reinstall_in_another_namespace_keeps_the_ordinals() {
         assert_eq!(fix.commands.len(), 2, "{fix:#?}");
     }
     let too_small = dump.replacen("storage: 8Gi", "storage: 1Gi", 2);
-    let fix = &only_answer(&too_small, "pod/kafka-0").fixes[0];
-    assert!(warnings(fix).concat().contains("events-disk-0"), "{fix:#?}");
+    assert_contains(
+        &only_answer(&too_small, "pod/kafka-0").outlook,
+        "events-disk-0",
+    );
     let other_template = dump.replace("      name: data-kafka-", "      name: logs-kafka-");
     for fix in only_answer(&other_template, "pod/kafka-0").fixes {
         assert!(fix.commands.is_empty(), "{fix:#?}");
@@ -624,8 +626,8 @@ fn a_static_pv_that_nearly_matches_comes_before_an_empty_volume() {
     assert!(!others.is_empty());
     for fix in others {
         assert_eq!(fix.strands, ["pv/photos-archive"]);
-        assert_contains(&warnings(fix).concat(), "a new, empty volume");
     }
+    assert_contains(&diagnostic.outlook, "a new, empty volume");
 }
 
 #[test]

@@ -13,6 +13,9 @@ use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, Part, diagnose_objects};
 /// The name of the PV that the tests add to an input.
 const VOLUME: &str = "earlier-data";
 
+/// The end of the caution about a PVC that has no volume.
+const CAUTION: &str = "new, empty volume";
+
 /// The phrases with which a fix asks for a new volume, in lowercase.
 const NEW_VOLUME_PHRASES: [&str; 11] = [
     "create a pv that",
@@ -124,7 +127,10 @@ fn names_volume(diagnostic: &LocalizedDiagnostic) -> bool {
         Part::Fix(_, fix) => fix_text(fix).contains(VOLUME),
         _ => false,
     };
-    diagnostic.headline.contains(VOLUME) || diagnostic.layout(Lang::En).brief.iter().any(names)
+    [&diagnostic.headline, &diagnostic.outlook]
+        .iter()
+        .any(|it| it.contains(VOLUME))
+        || diagnostic.layout(Lang::En).brief.iter().any(names)
 }
 
 /// Returns whether a fix asks for a new volume, and has no caution that this is empty.
@@ -166,7 +172,7 @@ fn an_answer_about_a_pending_pvc_names_the_pvs_that_may_have_its_data() {
 }
 
 #[test]
-fn every_fix_for_a_provisioning_error_names_the_pv_that_may_have_the_data() {
+fn every_answer_to_a_provisioning_error_names_the_pv_that_may_have_the_data() {
     let claim = claim("data", "1Gi");
     let volume = volume("Available", "capacity: {storage: 1Gi}");
     let rules = catalog().rules().iter().filter(|rule| {
@@ -185,8 +191,7 @@ fn every_fix_for_a_provisioning_error_names_the_pv_that_may_have_the_data() {
         let input = format!("{claim}{volume}{error}");
         let mut answers = diagnose_objects(&read(&input), &["pvc/data"], Lang::En).unwrap();
         let answer = answers.items.remove(0);
-        let warns = |fix: &LocalizedFix| fix_text(fix).contains(VOLUME);
-        if !names_volume(&answer) || !answer.fixes.iter().all(warns) {
+        if !names_volume(&answer) {
             silent.push(&rule.id);
         }
     }
@@ -196,7 +201,10 @@ fn every_fix_for_a_provisioning_error_names_the_pv_that_may_have_the_data() {
 #[test]
 fn a_fix_that_makes_a_new_volume_says_that_it_is_empty() {
     let of_inputs = inputs().flat_map(|(name, input)| {
-        let fixes = report(&input).items.into_iter().flat_map(|it| it.fixes);
+        let answers = report(&input).items.into_iter();
+        let fixes = answers
+            .filter(|it| !it.outlook.contains(CAUTION))
+            .flat_map(|it| it.fixes);
         fixes.map(move |fix| (name.clone(), fix))
     });
     let of_rules = catalog().rules().iter().flat_map(|rule| {
@@ -267,25 +275,96 @@ fn a_failing_provisioner_is_repaired_before_a_pv_of_another_class_is_taken() {
     let answer = diagnose_one(&input.concat());
     let first = &answer.fixes[0];
     assert!(!first.commands.concat().contains("patch pv"), "{first:#?}");
-    assert_contains(&warnings(first).concat(), VOLUME);
+    assert_contains(&answer.outlook, VOLUME);
 }
 
 #[test]
 fn a_restored_volume_is_not_called_empty() {
     let described = |source: &str| {
-        let fixes = diagnose_one(&format!(
+        let answer = diagnose_one(&format!(
             "Name: data\nNamespace: shop\nStorageClass: gone\nStatus: Pending\nVolume:\n{source}\
              Used By: <none>\nEvents:\n  Warning  ProvisioningFailed  8s  \
              persistentvolume-controller  storageclass.storage.k8s.io \"gone\" not found\n"
-        ))
-        .fixes;
-        fixes
-            .iter()
-            .flat_map(warnings)
-            .any(|it| it.contains("empty"))
+        ));
+        format!("{answer:?}").contains("empty")
     };
     assert!(described(""));
     assert!(!described(
         "DataSource:\n  Kind: VolumeSnapshot\n  Name: nightly\n"
     ));
+}
+
+/// Returns how often the short answers for an object mention an empty volume, and their outlooks.
+fn cautions(input: &str, object: &str) -> (usize, String) {
+    let answers = diagnose_objects(&read(input), &[object], Lang::En)
+        .unwrap()
+        .items;
+    let outlooks = String::from_iter(answers.iter().map(|it| it.outlook.as_str()));
+    let first_fixes = answers.iter().filter_map(|it| it.fixes.first());
+    let text = outlooks.clone() + &String::from_iter(first_fixes.map(fix_text));
+    (text.matches("empty").count(), outlooks)
+}
+
+#[test]
+fn an_unbound_or_missing_pvc_is_announced_once_whatever_blocks_its_pod() {
+    for (dump, object, claim, has_guess) in [
+        ("cordon-and-pv-of-another-size", "deploy/mail", "mail", true),
+        (
+            "cordon-and-renamed-pvc",
+            "deploy/blog",
+            "blog-content",
+            false,
+        ),
+        (
+            "quota-refuses-pvc-after-reinstall",
+            "sts/orders-db",
+            "data-orders-db-0",
+            true,
+        ),
+    ] {
+        let (count, outlooks) = cautions(&recorded_dump(dump), object);
+        assert_eq!(count, 1, "{dump}");
+        assert_contains(&outlooks, &format!("PVC {claim} gets a {CAUTION}"));
+        assert_eq!(outlooks.contains("may be on PV"), has_guess, "{dump}");
+    }
+}
+
+#[test]
+fn only_a_pvc_that_is_sure_to_bind_to_an_existing_pv_goes_unannounced() {
+    let count = |fields: &str| {
+        let volume = volume("Available", &format!("capacity: {{storage: 1Gi}}{fields}"));
+        let input = claim("data", "1Gi") + &volume.replace("by-hand", "fast");
+        cautions(&input, "pvc/data").0
+    };
+    assert_eq!(count(""), 0);
+    assert_eq!(count(", claimRef: {namespace: shop, name: data}"), 0);
+    let zonal = ", nodeAffinity: {required: {nodeSelectorTerms: \
+                 [{matchExpressions: [{key: zone, operator: In, values: [a]}]}]}}";
+    assert_eq!(count(zonal), 1);
+}
+
+#[test]
+fn an_ephemeral_volume_is_not_announced() {
+    let count = |source: &str| {
+        let pod = format!(
+            "---\napiVersion: v1\nkind: Pod\nmetadata: {{name: web, namespace: shop}}\n\
+             spec: {{volumes: [{{name: tmp, {source}}}]}}\nstatus:\n  phase: Pending\n"
+        );
+        cautions(&(claim("web-tmp", "1Gi") + &pod), "pod/web").0
+    };
+    assert_eq!(count("persistentVolumeClaim: {claimName: web-tmp}"), 1);
+    assert_eq!(count("ephemeral: {}"), 0);
+}
+
+#[test]
+fn a_pvc_whose_error_is_about_its_data_source_is_not_announced() {
+    let count = |error: &str| {
+        let message = format!("failed to provision volume with StorageClass \"fast\": {error}");
+        cautions(&provisioning_error("data", &message), "pvc/data").0
+    };
+    assert_eq!(count("UnauthorizedOperation"), 1);
+    assert_eq!(
+        count("error getting handle for DataSource Type VolumeSnapshot by Name nightly"),
+        0
+    );
 }

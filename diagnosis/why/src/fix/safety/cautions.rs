@@ -66,8 +66,9 @@ impl Check<'_, '_> {
         let namespace = &self.subject.namespace;
         let losses = effects.persistent_losses();
         let mut cautions = Vec::from_iter(losses.map(|loss| loss.description(namespace)));
-        cautions.extend(effects.describe_unused_volumes(namespace));
-        cautions.extend(effects.describe_new_volume());
+        if !self.plan.is_empty_volume_announced {
+            cautions.extend(effects.describe_new_volume());
+        }
         cautions.extend(effects.describe_scratch_data(namespace));
         cautions.extend(effects.detached.iter().map(|it| detached_caution(it)));
         if !effects.unretained_sets.is_empty() {
@@ -90,15 +91,6 @@ impl Check<'_, '_> {
             cautions.push(localized!(
                 "PVC {name} は Terminating のままで、次に Pod が停止すると削除されます。続けて {target} を診断してください。",
                 "PVC {name} remains Terminating and will be deleted the next time its pod stops. Diagnose {target} next."
-            ));
-        }
-        // The names do not prove that these PVs have the data, so they do not count as stranded.
-        for volume in effects.bindings.iter().flat_map(|it| &it.predecessors) {
-            let (name, (namespace, claim)) =
-                (&volume.meta.name, volume.claim_ref().unwrap_or_default());
-            cautions.push(localized!(
-                "以前のインストールのデータが Released の PV {name}(PVC {namespace}/{claim})にあるようです。別のボリュームを得た Pod は、そのデータなしで起動します。",
-                "The data of an earlier installation appears to be on the Released PV {name} (PVC {namespace}/{claim}). A pod that gets another volume starts without it."
             ));
         }
         cautions

@@ -1,0 +1,81 @@
+//! Says that a new volume for an unbound or missing PVC will be empty.
+//!
+//! Whatever unblocks a workload can get such a PVC provisioned. The caution therefore depends on
+//! neither the cause nor the fix, and not on whether a PV with earlier data is found.
+
+use crate::diagnostic::Diagnostic;
+use crate::evidence::Evidence;
+use std::collections::BTreeSet;
+use tsunagu_convert::ObjectRef;
+use tsunagu_convert::text::describe_unnamed;
+use tsunagu_effects::{Binding, Change, Effects, describe_empty_volumes};
+use tsunagu_parser::message::MessageKind;
+use tsunagu_parser::observed::Kind;
+
+/// Sets [`Diagnostic::empty_volume`]. An answer without a fix does not repeat an earlier caution.
+pub(super) fn announce(evidence: &Evidence<'_>, diagnostics: &mut [Diagnostic]) {
+    let mut announced = BTreeSet::new();
+    for diagnostic in diagnostics {
+        let changes = Vec::from_iter(diagnostic.subjects().flat_map(|it| unblock(evidence, it)));
+        let effects = Effects::of(&evidence.index, &changes);
+        let mut bindings = Vec::from_iter(effects.bindings.iter());
+        bindings.retain(|it| it.before.is_none() && it.is_empty && !is_ephemeral(evidence, it));
+        bindings.retain(|it| announced.insert(it.claim.clone()) || !diagnostic.fixes.is_empty());
+        let caution = describe_empty_volumes(&bindings, &diagnostic.namespace);
+        diagnostic.empty_volume = caution.map(describe_unnamed);
+    }
+}
+
+/// Returns the changes that let an object and its PVCs go on.
+fn unblock(evidence: &Evidence<'_>, subject: ObjectRef) -> Vec<Change> {
+    let mut changes = Vec::new();
+    for claim in claims_of(evidence, &subject) {
+        if is_pending(evidence, &claim) {
+            changes.push(Change::AssumePending(claim.clone()));
+        }
+        changes.push(Change::Unblock(claim));
+    }
+    changes.push(Change::Unblock(subject));
+    changes
+}
+
+/// Returns the PVCs that a pod or a pod template mounts, or the object itself if it is a PVC.
+fn claims_of(evidence: &Evidence<'_>, subject: &ObjectRef) -> Vec<ObjectRef> {
+    let (observed, namespace) = (evidence.observed, &subject.namespace);
+    match subject.kind {
+        Kind::Pvc => vec![subject.clone()],
+        Kind::Pod if let Some(pod) = subject.find(&observed.pods) => Vec::from_iter(
+            evidence
+                .claims_of(pod)
+                .into_iter()
+                .map(ObjectRef::from_object),
+        ),
+        kind if let Some(workload) = observed.manifest(kind, namespace, &subject.name) => {
+            let template = &workload.template;
+            let names = template.claim_names();
+            let names = names.filter(|name| !template.ephemeral.iter().any(|it| it == name));
+            Vec::from_iter(names.map(|name| ObjectRef::new(Kind::Pvc, namespace, name)))
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Returns whether a PVC is waiting to be bound, or its StatefulSet has failed to create it.
+fn is_pending(evidence: &Evidence<'_>, claim: &ObjectRef) -> bool {
+    match claim.find(&evidence.observed.claims) {
+        Some(observed) => evidence.is_pending(observed),
+        None => evidence.observed.events.iter().any(|event| {
+            event.message.kind == MessageKind::CreateFailed
+                && event.namespace == claim.namespace
+                && event.message.get("claim") == Some(&claim.name)
+        }),
+    }
+}
+
+/// Returns whether a PVC is that of a generic ephemeral volume, which is meant to be empty.
+fn is_ephemeral(evidence: &Evidence<'_>, binding: &Binding<'_>) -> bool {
+    let users = evidence.index.users_of(&binding.claim);
+    users
+        .iter()
+        .any(|pod| pod.ephemeral.contains(&binding.claim.name))
+}
