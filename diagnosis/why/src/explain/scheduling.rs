@@ -526,6 +526,10 @@ impl<'a> DiagnosticBuilder<'a> {
                     "Pod {name} cannot run in the zone or on the node of its PV, likely because that was bound before scheduling (Immediate instead of WaitForFirstConsumer)."
                 )
             }
+            ([], _) if self.outcome.may_be_kept_off_by_selector(blocker) => localized!(
+                "ボリュームのノードアフィニティが競合しています。{name} の nodeSelector か affinity が、PV のゾーンまたはノードを除外している可能性があります。",
+                "Pod {name} has a volume node affinity conflict: its nodeSelector or affinity may exclude its PV's zone or node."
+            ),
             ([], _) => localized!(
                 "ボリュームのノードアフィニティまたはゾーンが競合しています。{name} の PV は、Pod を実行できるどのノードからも利用できません。",
                 "Pod {name} has a volume node affinity or zone conflict: its PV is not accessible from any node where the pod can run."
