@@ -180,11 +180,8 @@ impl<'s> Index<'s> {
     fn add_driver(&self, driver: &str, snapshot: &mut ClusterSnapshot) -> Option<Name> {
         let name = driver_name(driver)?;
         if !snapshot.drivers.iter().any(|known| known.name == name) {
-            let object = self.observed.drivers.get("", driver);
             snapshot.drivers.push(CsiDriver {
-                attach_required: object
-                    .and_then(|object| object.attach_required)
-                    .unwrap_or(driver != NON_CSI_DRIVER),
+                attach_required: driver != NON_CSI_DRIVER && self.requires_attach(driver),
                 has_provisioner: driver != NO_PROVISIONER,
                 multi_node: MultiNodeSupport::Always,
                 topology_key: None,

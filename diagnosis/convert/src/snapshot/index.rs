@@ -5,6 +5,7 @@ use super::controllers::StoppedController;
 use super::failures::DriverFailure;
 use super::{name_ordinal, workload_key};
 use crate::ObjectRef;
+use crate::manifests::drivers::DriverFamily;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::ptr;
 use std::sync::{Mutex, OnceLock};
@@ -174,18 +175,21 @@ impl<'s> Index<'s> {
         index
     }
 
-    /// Returns whether the volumes of a CSI driver have to be attached, which is the default.
+    /// Returns whether the volumes of a CSI driver have to be attached. Without its CSIDriver in the
+    /// input, that is assumed unless the driver is known to serve file shares.
     pub fn requires_attach(&self, driver: &str) -> bool {
-        let driver = self.observed.drivers.get("", driver);
-        driver.is_none_or(|driver| driver.attach_required != Some(false))
+        let observed = self.observed.drivers.get("", driver);
+        (observed.and_then(|it| it.attach_required))
+            .unwrap_or_else(|| DriverFamily::of(driver) != Some(DriverFamily::FileShare))
     }
 
     /// Like [`Index::volumes_sharing_disk`], but empty if the driver attaches nothing, as for a file
     /// share.
     pub fn aliases<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'s Volume> + use<'a, 's> {
-        let is_attached =
-            |it: &&Volume| text(&it.driver).is_some_and(|it| self.requires_attach(it));
-        self.volumes_sharing_disk(name).take_while(is_attached)
+        let mut volumes = self.volumes_sharing_disk(name).peekable();
+        let driver = volumes.peek().and_then(|it| text(&it.driver));
+        let is_attached = driver.is_some_and(|it| self.requires_attach(it));
+        volumes.take_while(move |_| is_attached)
     }
 
     /// Returns the other PVs that have the driver and `volumeHandle` of the PV with this name.
@@ -539,6 +543,7 @@ impl<'s> Index<'s> {
         let mut aliases = Vec::new();
         let mut seen_pods = HashSet::new();
         let mut seen_claims = HashSet::new();
+        let mut seen_disks = HashSet::new();
         let mut seen_workloads = HashSet::new();
         while !pod_queue.is_empty() || !claim_queue.is_empty() {
             for pod in std::mem::take(&mut pod_queue) {
@@ -570,9 +575,14 @@ impl<'s> Index<'s> {
                     && seen_claims.insert(ptr::from_ref(claim))
                 {
                     slice.claims.push(claim);
-                    for alias in self.aliases(text(&claim.volume).unwrap_or_default()) {
-                        aliases.push(alias);
-                        claim_queue.extend(alias.claim_ref().filter(|_| alias.is_bound()));
+                    // Hundreds of PVs may share a disk, so it is expanded only for the first.
+                    if let Some(volume) = self.volume_of(claim)
+                        && seen_disks.insert(volume.disk())
+                    {
+                        for alias in self.aliases(&volume.meta.name) {
+                            aliases.push(alias);
+                            claim_queue.extend(alias.claim_ref().filter(|_| alias.is_bound()));
+                        }
                     }
                     // A terminated pod still blocks the deletion of a PVC.
                     let consumers = self.consumers(&claim.meta.namespace, &claim.meta.name);

@@ -155,7 +155,10 @@ impl HypothesisBuilder<'_> {
                 continue;
             };
             let users = index.consumers(namespace, claim.name());
-            for pod in users.filter(|pod| !pod.is_finished()).take(MAX_NEIGHBORS) {
+            for pod in users.filter(|pod| !pod.is_finished()) {
+                if self.alias_users.len() >= MAX_NEIGHBORS {
+                    return true;
+                }
                 let Some(node) = pod.node_name().filter(|node| *node != own_node) else {
                     continue;
                 };

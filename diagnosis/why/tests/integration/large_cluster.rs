@@ -4,6 +4,7 @@
 //! node, the input does not explain why it is Pending, so the result is [`Resolution::Unknown`].
 
 use serde_json::{Value, json};
+use tsunagu_convert::Index;
 use tsunagu_i18n::Lang;
 use tsunagu_parser::read;
 use tsunagu_why::{LocalizedDiagnostic, Resolution, diagnose_all};
@@ -212,4 +213,54 @@ fn min_domains_can_exceed_the_size_of_the_sample() {
     assert_eq!(spread_resolution(20, NODES), Resolution::Unknown);
     assert_eq!(spread_resolution(NODES, NODES), Resolution::Unknown);
     assert_eq!(spread_resolution(NODES, NODES + 1), Resolution::NeedsAction);
+}
+
+/// Returns three namespaces whose PVs share a `volumeHandle`. The PVC in `a` is Terminating, and
+/// its PV alone has the reclaim policy Delete.
+fn shared_volume_dump(driver: &str) -> String {
+    let namespace = |name: &str| {
+        let mut metadata = json!({"name": "data", "namespace": name});
+        let claim_ref = metadata.clone();
+        let is_deleted = name == "a";
+        if is_deleted {
+            metadata["deletionTimestamp"] = "2026-03-09T12:00:00Z".into();
+        }
+        let volumes = json!([{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]);
+        [
+            json!({
+                "kind": "Pod",
+                "metadata": {"name": "web", "namespace": name},
+                "spec": {"nodeName": "node-a", "volumes": volumes},
+                "status": {"phase": "Running"},
+            }),
+            json!({
+                "kind": "PersistentVolumeClaim",
+                "metadata": metadata,
+                "spec": {"volumeName": name},
+                "status": {"phase": "Bound"},
+            }),
+            json!({
+                "kind": "PersistentVolume",
+                "metadata": {"name": name},
+                "spec": {
+                    "claimRef": claim_ref,
+                    "csi": {"driver": driver, "volumeHandle": "fs-1"},
+                    "persistentVolumeReclaimPolicy": if is_deleted { "Delete" } else { "Retain" },
+                },
+                "status": {"phase": "Bound"},
+            }),
+        ]
+    };
+    let items = ["a", "b", "c"].map(namespace).concat();
+    format!("{:#}\n", json!({"items": items, "kind": "List"}))
+}
+
+#[test]
+fn the_pvs_of_a_known_file_share_are_not_one_disk_even_without_its_csi_driver() {
+    let aliases = |driver| {
+        let observed = read(&shared_volume_dump(driver));
+        Index::new(&observed).aliases("a").count()
+    };
+    assert_eq!(aliases("ebs.csi.aws.com"), 2);
+    assert_eq!(aliases("efs.csi.aws.com"), 0);
 }
