@@ -91,8 +91,8 @@ impl Loss {
                 claim_name => format!(" (PVC {}/{claim_name})", claim.namespace),
             };
             return localized!(
-                "PV {deleted} と同じディスクのため、PV {name}{claim} のデータも失われます。",
-                "PV {name}{claim} loses its data too, because it is the same disk as PV {deleted}."
+                "PV {deleted} と同じストレージのため、PV {name}{claim} のデータも失われます。",
+                "PV {name}{claim} loses its data too, because it is the same storage as PV {deleted}."
             );
         }
         let Text { ja, en } = self.conditional_subject(namespace);
@@ -214,8 +214,8 @@ impl Effects<'_> {
             let (name, other) = (&volume.name, &alias.name);
             let claim = alias.claim.name_from(&volume.claim.namespace);
             localized!(
-                "PV {name} は PV {other} (PVC {claim}) と同じディスクです。一方への書き込みは、他方のデータも変更します。",
-                "PV {name} is the same disk as PV {other} (PVC {claim}), so a pod that writes to one changes the data of both."
+                "PV {name} は PV {other} (PVC {claim}) と同じストレージです。一方への書き込みは、他方のデータも変更します。",
+                "PV {name} is the same storage as PV {other} (PVC {claim}), so a pod that writes to one changes the data of both."
             )
         }))
     }

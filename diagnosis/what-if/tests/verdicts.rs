@@ -1837,7 +1837,7 @@ fn two_pvs_of_one_disk_cannot_be_attached_to_two_nodes() {
         replicas: 1,
     };
     let prediction = predict_recorded("two-pvs-one-disk", &action, UNEDITED);
-    assert!(prediction.cautions[0].contains("is the same disk as"));
+    assert!(prediction.cautions[0].contains("is the same storage as"));
     assert_verdict(prediction, Verdict::ProblemFound, "only one node at a time");
 }
 

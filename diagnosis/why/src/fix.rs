@@ -172,8 +172,11 @@ pub(crate) fn announce_data_loss(
             && (claims.contains(claim) || [&claim.name, &loss.volume.name].contains(&&subject.name))
     });
     for loss in losses {
-        let headline = describe_unnamed(loss.headline());
-        diagnostic.alert = std::mem::take(&mut diagnostic.alert).and(&headline);
+        // The other PVs of the same storage lose their data, but are not deleted themselves.
+        if loss.same_disk_as.is_none() {
+            let headline = describe_unnamed(loss.headline());
+            diagnostic.alert = std::mem::take(&mut diagnostic.alert).and(&headline);
+        }
         (diagnostic.deletes).push(Kind::Pv.format_object(&loss.volume.name));
     }
 }

@@ -3,6 +3,7 @@
 //! A Pending pod is diagnosed as [`Resolution::NeedsAction`] if it fits on no node. If it does fit on a
 //! node, the input does not explain why it is Pending, so the result is [`Resolution::Unknown`].
 
+use crate::support::{assert_starts_with, diagnose};
 use serde_json::{Value, json};
 use tsunagu_convert::Index;
 use tsunagu_i18n::Lang;
@@ -263,4 +264,15 @@ fn the_pvs_of_a_known_file_share_are_not_one_disk_even_without_its_csi_driver() 
     };
     assert_eq!(aliases("ebs.csi.aws.com"), 2);
     assert_eq!(aliases("efs.csi.aws.com"), 0);
+}
+
+#[test]
+fn only_the_pv_that_is_deleted_is_said_to_be_and_is_retained() {
+    let answer = diagnose(&shared_volume_dump("efs.csi.aws.com"));
+    assert_eq!(answer.headline.matches("will be deleted").count(), 1);
+    let retain = answer.fixes[0]
+        .commands
+        .iter()
+        .find(|it| it.contains("Retain"));
+    assert_starts_with(retain.unwrap(), "kubectl patch pv a -p");
 }
