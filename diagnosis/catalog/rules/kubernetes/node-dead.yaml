@@ -38,9 +38,9 @@ then:
     action: taint-out-of-service
 risk:
   en: >-
-    If the tainted node is still running, two pods can write to one volume and corrupt it. The taint
-    also deletes its pods' ephemeral volumes.
-  ja: taint を付けたノードがまだ動いていると、2 つの Pod が同じボリュームに書き込み、破損させるおそれがあります。Pod のエフェメラルボリュームも削除されます。
+    If the tainted node is still running, two pods can write to one disk or file and corrupt it. The
+    taint also deletes its pods' ephemeral volumes.
+  ja: taint を付けたノードがまだ動いていると、2 つの Pod が同じディスクやファイルに書き込み、破損させるおそれがあります。Pod のエフェメラルボリュームも削除されます。
 lesson: node-failure
 sources:
   - https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown

@@ -671,8 +671,8 @@ pub(super) fn manual_step(action: &Action) -> ManualStep {
 fn fencing(action: &Action) -> Option<(&str, Risk<Text>)> {
     let node = action.inner().fenced_node()?;
     let message = localized!(
-        "{node} がまだ動いていると、2 つの Pod が同じボリュームに書き込み、データが壊れるおそれがあります。",
-        "If {node} is still running, two pods will write to one volume and can corrupt it."
+        "{node} がまだ動いていると、2 つの Pod が同じディスクやファイルに書き込み、データが壊れるおそれがあります。",
+        "If {node} is still running, two pods can write to one disk or file and corrupt it."
     );
     Some((node, RiskKind::Corruption.risk(message)))
 }

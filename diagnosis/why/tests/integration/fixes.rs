@@ -150,7 +150,7 @@ fn a_terminating_pvc_on_an_unreachable_node_is_retained_and_rebound() {
             "taint nodes node-a",
         ],
     );
-    assert_warns(taint, "two pods will write");
+    assert_warns(taint, "two pods can write");
 }
 
 #[test]
