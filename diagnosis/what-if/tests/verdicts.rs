@@ -1875,3 +1875,22 @@ fn the_ephemeral_volume_of_a_template_is_no_missing_pvc() {
     let prediction = predict_recorded("webhook-without-backend", &delete_pod("db-0"), edit);
     assert_verdict(prediction, Verdict::NoProblemFound, "db-0");
 }
+
+#[test]
+fn pods_that_mount_a_disk_read_only_do_not_corrupt_it() {
+    let action = Action::Taint {
+        node: "a".into(),
+        change: TaintChange::parse("node.kubernetes.io/out-of-service:NoExecute").unwrap(),
+        overwrite: false,
+    };
+    let corrupts = |is_read_only: bool| {
+        let prediction = predict(&action, |items| {
+            items[NODE_A]["status"]["conditions"][0]["status"] = "Unknown".into();
+            let source = &mut items[POD]["spec"]["volumes"][0]["persistentVolumeClaim"];
+            source["readOnly"] = is_read_only.into();
+        });
+        prediction.data_loss.concat().contains("corrupt")
+    };
+    assert!(corrupts(false));
+    assert!(!corrupts(true));
+}

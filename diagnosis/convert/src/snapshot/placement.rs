@@ -190,6 +190,11 @@ impl<'s> Index<'s> {
                 .iter()
                 .map(|fact| Label::new(&fact.value.0, &fact.value.1))
                 .collect(),
+            read_only: pod
+                .read_only_claims
+                .iter()
+                .filter_map(|it| name(it))
+                .collect(),
             priority: constraints.priority,
             unreachable_toleration: constraints.unreachable_toleration(),
             termination_grace: Millis::secs(constraints.grace_period_seconds.into()),

@@ -18,7 +18,7 @@ use tsunagu_i18n::Text;
 use tsunagu_model::cluster::observed::Node;
 use tsunagu_model::cluster::{
     Blocker, Command, Goal, HOSTNAME, Label, NodeSpec, Operation, Operator, PodId, PodPhase,
-    Requirement, Rule, Taint, VolumeSpec,
+    Requirement, Rule, Taint, VolumeId, VolumeSpec,
 };
 use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::AccessMode;
@@ -601,15 +601,19 @@ impl Context<'_> {
 
     /// Returns the running pods that mount one of the pod's single-node volumes.
     fn holders(&self, blocker: &Blocker) -> impl Iterator<Item = PodId> {
-        let volumes = self
-            .outcome
-            .volumes(blocker)
-            .into_iter()
-            .filter(|volume| !volume.spec.access_modes.is_multi_attach_allowed());
-        volumes
-            .flat_map(|volume| &volume.writes)
-            .filter(|session| session.end.is_none())
-            .map(|session| session.pod)
+        let world = &self.outcome.world;
+        let mut volumes = self.outcome.volumes(blocker);
+        volumes.retain(|volume| !volume.spec.access_modes.is_multi_attach_allowed());
+        let is_held = move |id: &VolumeId| {
+            let own = world.volume(*id);
+            own.is_some_and(|own| volumes.iter().any(|it| it.spec.name == own.spec.name))
+        };
+        let pods = world.pods().filter(move |(_, pod)| {
+            pod.phase == PodPhase::Running
+                && !pod.removed
+                && pod.volumes.iter().flatten().any(&is_held)
+        });
+        pods.map(|(id, _)| id)
     }
 
     /// Returns one of the [`Context::holders`] that belongs to another workload.

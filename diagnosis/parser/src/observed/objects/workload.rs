@@ -44,6 +44,8 @@ objects! {
         claims: Option<Vec<Fact<String>>>,
         /// The names of the PVCs of its generic ephemeral volumes.
         ephemeral: Vec<String>,
+        /// The names of the PVCs that all of its volumes refer to with `readOnly`.
+        read_only_claims: Vec<String>,
         /// The `volumeClaimTemplate` of each generic ephemeral volume.
         ephemeral_templates: Vec<Claim>,
         /// Its controller. The inner `None` means that the pod is known to have none.

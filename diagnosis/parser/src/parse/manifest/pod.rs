@@ -38,6 +38,7 @@ fn read_volumes(volumes: &[YamlNode<'_>], pod: &mut Pod) {
     let claims = pod.claims.insert(Vec::new());
     pod.ephemeral.clear();
     pod.ephemeral_templates.clear();
+    pod.read_only_claims = read_only_claims(volumes);
     for volume in volumes {
         claims.extend(text_fact(volume, &["persistentVolumeClaim", "claimName"]));
         let Some(ephemeral) = volume.at(&["ephemeral"]) else {
@@ -53,6 +54,21 @@ fn read_volumes(volumes: &[YamlNode<'_>], pod: &mut Pod) {
             read_claim(template, pod.ephemeral_templates.push_mut(Claim::default()));
         }
     }
+}
+
+/// Reads [`Pod::read_only_claims`]. The `readOnly` of a `volumeMount` does not count, because the
+/// node still mounts the file system for writing.
+fn read_only_claims(volumes: &[YamlNode<'_>]) -> Vec<String> {
+    let names = |is_read_only: bool| {
+        let sources = volumes
+            .iter()
+            .filter_map(|it| it.at(&["persistentVolumeClaim"]));
+        sources
+            .filter(move |it| it.bool_at(&["readOnly"]).unwrap_or(false) == is_read_only)
+            .filter_map(|it| it.text_at(&["claimName"]))
+    };
+    let read_only = names(true).filter(|name| names(false).all(|other| other != *name));
+    read_only.map(Into::into).collect()
 }
 
 /// Reads [`Pod::settings`].
