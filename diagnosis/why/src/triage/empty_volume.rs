@@ -16,7 +16,9 @@ use tsunagu_parser::observed::Kind;
 pub(super) fn announce(evidence: &Evidence<'_>, diagnostics: &mut [Diagnostic]) {
     let mut announced = BTreeSet::new();
     for diagnostic in diagnostics {
-        let changes = Vec::from_iter(diagnostic.subjects().flat_map(|it| unblock(evidence, it)));
+        let mut changes =
+            Vec::from_iter(diagnostic.subjects().flat_map(|it| unblock(evidence, it)));
+        changes.sort_by_key(|change| !matches!(change, Change::AssumePending(_)));
         let effects = Effects::of(&evidence.index, &changes);
         let mut bindings = Vec::from_iter(effects.bindings.iter());
         bindings.retain(|it| it.before.is_none() && it.is_empty && !is_ephemeral(evidence, it));
@@ -28,14 +30,39 @@ pub(super) fn announce(evidence: &Evidence<'_>, diagnostics: &mut [Diagnostic]) 
 
 /// Returns the changes that let an object and its PVCs go on.
 fn unblock(evidence: &Evidence<'_>, subject: ObjectRef) -> Vec<Change> {
-    let mut changes = Vec::new();
+    let mut changes = retry_creation(evidence, &subject);
     for claim in claims_of(evidence, &subject) {
-        if is_pending(evidence, &claim) {
+        let observed = claim.find(&evidence.observed.claims);
+        if observed.is_some_and(|it| evidence.is_pending(it)) {
             changes.push(Change::AssumePending(claim.clone()));
         }
         changes.push(Change::Unblock(claim));
     }
     changes.push(Change::Unblock(subject));
+    changes
+}
+
+/// Returns the changes that let a StatefulSet go on that has failed to create this pod or PVC.
+fn retry_creation(evidence: &Evidence<'_>, subject: &ObjectRef) -> Vec<Change> {
+    let observed = evidence.observed;
+    let key = match subject.kind {
+        Kind::Pod if subject.find(&observed.pods).is_none() => "pod",
+        Kind::Pvc if subject.find(&observed.claims).is_none() => "claim",
+        _ => return Vec::new(),
+    };
+    let failures = observed.events.iter().filter(|event| {
+        event.message.kind == MessageKind::CreateFailed
+            && event.namespace == subject.namespace
+            && event.message.get(key) == Some(&subject.name)
+    });
+    let mut changes = Vec::new();
+    for event in failures {
+        let object = |kind, name| ObjectRef::new(kind, &event.namespace, name);
+        if let Some(claim) = event.message.get("claim").map(|it| object(Kind::Pvc, it)) {
+            changes.extend([Change::AssumePending(claim.clone()), Change::Unblock(claim)]);
+        }
+        changes.push(Change::Unblock(object(event.kind, &event.name)));
+    }
     changes
 }
 
@@ -57,18 +84,6 @@ fn claims_of(evidence: &Evidence<'_>, subject: &ObjectRef) -> Vec<ObjectRef> {
             Vec::from_iter(names.map(|name| ObjectRef::new(Kind::Pvc, namespace, name)))
         }
         _ => Vec::new(),
-    }
-}
-
-/// Returns whether a PVC is waiting to be bound, or its StatefulSet has failed to create it.
-fn is_pending(evidence: &Evidence<'_>, claim: &ObjectRef) -> bool {
-    match claim.find(&evidence.observed.claims) {
-        Some(observed) => evidence.is_pending(observed),
-        None => evidence.observed.events.iter().any(|event| {
-            event.message.kind == MessageKind::CreateFailed
-                && event.namespace == claim.namespace
-                && event.message.get("claim") == Some(&claim.name)
-        }),
     }
 }
 

@@ -368,3 +368,17 @@ fn a_pvc_whose_error_is_about_its_data_source_is_not_announced() {
         0
     );
 }
+
+#[test]
+fn a_refused_pvc_is_announced_if_the_last_event_is_about_its_pod() {
+    let error = "persistentvolumeclaims \"data-db-0\" is forbidden: exceeded quota: storage";
+    let answer = diagnose_one(&format!(
+        "$ kubectl get events -n shop\n\
+         6s   Warning   FailedCreate   statefulset/db   create Claim data-db-0 for Pod db-0 in \
+         StatefulSet db failed error: {error}\n\
+         5s   Warning   FailedCreate   statefulset/db   create Pod db-0 in StatefulSet db failed \
+         error: failed to create PVC data-db-0: {error}\n"
+    ));
+    assert_eq!(answer.object, "pod/db-0");
+    assert_contains(&answer.outlook, &format!("PVC data-db-0 gets a {CAUTION}"));
+}
