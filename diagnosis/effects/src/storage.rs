@@ -504,9 +504,9 @@ impl<'s> Analysis<'_, 's> {
         let has_source = state.creation == Some(Creation::MatchingVolume)
             || spec.is_some_and(|it| it.has_data_source);
         let is_unbound = state.volume.is_none();
-        let is_empty = !matches!(after, Destination::Volume(_))
-            && !has_source
-            && !(is_unbound && spec.is_some_and(|it| self.takes_static_volume(it)));
+        let gets_existing = matches!(after, Destination::Volume(_))
+            || (is_unbound && spec.is_some_and(|it| self.takes_static_volume(it)));
+        let is_empty = !gets_existing && !has_source;
         let is_provisioned = is_empty && is_unbound && after == Destination::Empty;
         let unmatched =
             (state.observed).filter(|it| is_provisioned && self.index.volume_of(it).is_none());
