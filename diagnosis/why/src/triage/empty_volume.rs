@@ -5,6 +5,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::evidence::Evidence;
+use crate::simulation::Resolution;
 use std::collections::BTreeSet;
 use tsunagu_convert::ObjectRef;
 use tsunagu_convert::text::describe_unnamed;
@@ -16,6 +17,10 @@ use tsunagu_parser::observed::Kind;
 pub(super) fn announce(evidence: &Evidence<'_>, diagnostics: &mut [Diagnostic]) {
     let mut announced = BTreeSet::new();
     for diagnostic in diagnostics {
+        // A healthy pod has its volumes, whatever the other replicas lack.
+        if diagnostic.resolution == Resolution::Healthy && diagnostic.subject().kind == Kind::Pod {
+            continue;
+        }
         let mut changes =
             Vec::from_iter(diagnostic.subjects().flat_map(|it| unblock(evidence, it)));
         changes.sort_by_key(|change| !matches!(change, Change::AssumePending(_)));
