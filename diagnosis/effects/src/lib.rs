@@ -180,8 +180,8 @@ pub struct Binding<'s> {
     pub is_template_assumed: bool,
     /// Whether it gets neither an existing PV nor the data of a snapshot or another source.
     pub is_empty: bool,
-    /// If it gets a new volume, the PVs that may have its data from an earlier PVC: one of its name,
-    /// or one of an installation under another name or in another namespace.
+    /// If it gets a new volume, the PVs that may have its data from an earlier PVC: one of its
+    /// name, or one of an installation under another name or in another namespace.
     pub predecessors: Vec<&'s Volume>,
     /// If it gets a new volume, the Available PVs that may have its data.
     pub unused_volumes: Vec<&'s Volume>,

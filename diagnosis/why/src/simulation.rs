@@ -381,8 +381,8 @@ impl Outcome {
             && nodes.all(|node| node.taints.is_none())
     }
 
-    /// Returns whether the scheduler reports a volume node affinity conflict, and has rejected other
-    /// nodes for the pod's own node selector or node affinity.
+    /// Returns whether the scheduler reports a volume node affinity conflict, and has rejected
+    /// other nodes for the pod's own node selector or node affinity.
     pub(crate) fn may_be_kept_off_by_selector(&self, blocker: &Blocker) -> bool {
         let (has_conflict, others) = self.reported_reasons(blocker).unwrap_or_default();
         has_conflict && others.iter().any(|it| it.wording.contains("selector"))

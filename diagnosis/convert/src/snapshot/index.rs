@@ -175,8 +175,8 @@ impl<'s> Index<'s> {
         index
     }
 
-    /// Returns whether the volumes of a CSI driver have to be attached. Without its CSIDriver in the
-    /// input, that is assumed unless the driver is known to serve file shares.
+    /// Returns whether the volumes of a CSI driver have to be attached. Without its CSIDriver in
+    /// the input, that is assumed unless the driver is known to serve file shares.
     pub fn requires_attach(&self, driver: &str) -> bool {
         let observed = self.observed.drivers.get("", driver);
         (observed.and_then(|it| it.attach_required))
