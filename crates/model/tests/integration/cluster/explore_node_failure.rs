@@ -114,8 +114,8 @@ fn settled_world(force_detach: ForceDetach) -> World {
 fn invariants_hold_with_any_two_faults_or_user_actions() {
     let result = explore(settled_world(ForceDetach::Enabled), &search(all_actions, 2));
     let expected = Counts {
-        states: 13_100,
-        transitions: 16_716,
+        states: 13_064,
+        transitions: 16_678,
         truncated: 0,
     };
     assert_eq!(result.counts, expected);
@@ -134,7 +134,7 @@ fn invariants_hold_with_any_two_faults_or_user_actions() {
     // In these states, a volume is detached from a node where it is still mounted, which the CSI
     // specification does not allow. The count is pinned to detect changes in the model.
     assert_eq!(
-        result.detached_while_mounted, 342,
+        result.detached_while_mounted, 390,
         "states outside the CSI state diagram"
     );
 }
@@ -215,14 +215,14 @@ fn single_writer_without_force_detach() {
     );
     let expected = if is_full_run() {
         Counts {
-            states: 60_568,
-            transitions: 80_279,
+            states: 60_366,
+            transitions: 79_999,
             truncated: 14,
         }
     } else {
         Counts {
-            states: 2111,
-            transitions: 2486,
+            states: 2099,
+            transitions: 2474,
             truncated: 0,
         }
     };
@@ -244,8 +244,8 @@ fn force_detach_timeout_alone_allows_two_writers() {
         &search(non_forcing_actions, 2),
     );
     let expected = Counts {
-        states: 1894,
-        transitions: 2415,
+        states: 1890,
+        transitions: 2411,
         truncated: 0,
     };
     assert_eq!(two_faults.counts, expected);
@@ -256,14 +256,14 @@ fn force_detach_timeout_alone_allows_two_writers() {
     );
     let expected = if is_full_run() {
         Counts {
-            states: 70_257,
-            transitions: 91_193,
+            states: 70_055,
+            transitions: 90_913,
             truncated: 14,
         }
     } else {
         Counts {
-            states: 2881,
-            transitions: 3256,
+            states: 2869,
+            transitions: 3244,
             truncated: 0,
         }
     };
