@@ -23,6 +23,7 @@ pub use placement::AffinityScope;
 pub use static_volumes::mismatches;
 pub use workloads::{name_ordinal, ordinal, workload_key};
 
+use crate::manifests::drivers::DriverFamily;
 pub(crate) use objects::driver_name;
 use objects::{NOW, model_time};
 use std::collections::{HashMap, HashSet};
@@ -39,6 +40,20 @@ use workloads::add_workloads;
 
 /// The driver name for volumes without a CSI driver.
 const NON_CSI_DRIVER: &str = "in-tree";
+/// The driver name for those of them that are known to be a directory of an NFS server or a node.
+const DIRECTORY_DRIVER: &str = "in-tree-directory";
+
+/// Returns the driver name for a PV without a CSI driver. The parser reports every source but
+/// `nfs` and `local` as unmodeled, so a manifest with no such field, or only `hostPath`, is a
+/// directory.
+fn non_csi_driver(volume: &observed::Volume) -> &'static str {
+    let mut unmodeled = volume.meta.unmodeled.iter();
+    if volume.meta.has_manifest && unmodeled.all(|field| field == "spec.hostPath") {
+        DIRECTORY_DRIVER
+    } else {
+        NON_CSI_DRIVER
+    }
+}
 
 /// Converts the whole observed state for the model. Returns `None` if a name is empty.
 pub fn snapshot(observed: &ObservedState) -> Option<ClusterSnapshot> {
@@ -110,7 +125,7 @@ impl<'s> Index<'s> {
             let driver = match text(&volume.driver) {
                 Some(driver) => driver,
                 None if is_detailed && self.attachments(&volume.meta.name).is_empty() => {
-                    NON_CSI_DRIVER
+                    non_csi_driver(volume)
                 }
                 None => Unnamed::Driver.name(),
             };
@@ -180,8 +195,13 @@ impl<'s> Index<'s> {
     fn add_driver(&self, driver: &str, snapshot: &mut ClusterSnapshot) -> Option<Name> {
         let name = driver_name(driver)?;
         if !snapshot.drivers.iter().any(|known| known.name == name) {
+            let is_in_tree = [NON_CSI_DRIVER, DIRECTORY_DRIVER].contains(&driver);
+            let known = DriverFamily::of(driver).map(|family| family.driver(name.clone()));
             snapshot.drivers.push(CsiDriver {
-                attach_required: driver != NON_CSI_DRIVER && self.requires_attach(driver),
+                attach_required: !is_in_tree && self.requires_attach(driver),
+                // Storage of an unknown kind may be a block device, which two nodes can corrupt.
+                block_devices: driver != DIRECTORY_DRIVER
+                    && known.is_none_or(|known| known.block_devices),
                 has_provisioner: driver != NO_PROVISIONER,
                 multi_node: MultiNodeSupport::Always,
                 topology_key: None,

@@ -1894,3 +1894,49 @@ fn pods_that_mount_a_disk_read_only_do_not_corrupt_it() {
     assert!(corrupts(false));
     assert!(!corrupts(true));
 }
+
+#[test]
+fn a_second_node_corrupts_only_what_may_be_a_block_device() {
+    let corrupts = |field: &str, source: Value| {
+        let labels = json!({"app": "site"});
+        let volumes = json!([{"name": "data", "persistentVolumeClaim": {"claimName": "pages"}}]);
+        let apart = json!([{"labelSelector": {"matchLabels": labels}, "topologyKey": "rack"}]);
+        let affinity =
+            json!({"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": apart}});
+        let pod_spec = json!({"affinity": affinity, "containers": [{}], "volumes": volumes});
+        let metadata = json!({"namespace": "shop", "name": "pages"});
+        let objects = [
+            json!({"kind": "CSIDriver", "metadata": {"name": "unknown"}, "spec": {"attachRequired": false}}),
+            json!({
+                "kind": "PersistentVolume",
+                "metadata": {"name": "pages", "uid": "1", "creationTimestamp": "2026-01-01T00:00:00Z"},
+                "spec": {"accessModes": ["ReadWriteOnce"], "claimRef": metadata, field: source},
+                "status": {"phase": "Bound"},
+            }),
+            json!({
+                "kind": "PersistentVolumeClaim",
+                "metadata": metadata,
+                "spec": {"accessModes": ["ReadWriteOnce"], "volumeName": "pages"},
+                "status": {"phase": "Bound"},
+            }),
+            json!({
+                "kind": "Deployment",
+                "metadata": {"namespace": "shop", "name": "site"},
+                "spec": {
+                    "replicas": 0,
+                    "selector": {"matchLabels": labels},
+                    "template": {"metadata": {"labels": labels}, "spec": pod_spec},
+                },
+            }),
+        ];
+        let action = scale_deployment("site", 2);
+        let prediction = predict(&action, |items| items.extend(objects));
+        prediction.data_loss.concat().contains("corrupt")
+    };
+    let csi = |driver: &str| json!({"driver": driver, "volumeHandle": "a"});
+    assert!(corrupts("csi", csi("unknown")));
+    assert!(corrupts("iscsi", json!({"lun": 0})));
+    assert!(!corrupts("csi", csi("efs.csi.aws.com")));
+    assert!(!corrupts("nfs", json!({"server": "files", "path": "/"})));
+    assert!(!corrupts("hostPath", json!({"path": "/mnt/pages"})));
+}
