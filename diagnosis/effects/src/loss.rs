@@ -2,8 +2,8 @@
 
 use crate::{Binding, Effects};
 use std::collections::BTreeSet;
-use tsunagu_convert::VolumeRef;
 use tsunagu_convert::text::{format_list, format_pods, list_names};
+use tsunagu_convert::{ObjectRef, VolumeRef};
 use tsunagu_i18n::{Text, localized};
 use tsunagu_parser::unnamed::observed_name;
 
@@ -74,6 +74,12 @@ impl LossKind {
 }
 
 impl Loss {
+    /// Returns whether its PV is deleted. The other PVs of the same storage only lose their data.
+    #[must_use]
+    pub fn deletes_own_volume(&self) -> bool {
+        self.kind.is_deletion() && self.same_disk_as.is_none()
+    }
+
     /// Returns whether the input shows everything that the loss depends on.
     #[must_use]
     pub fn is_certain(&self) -> bool {
@@ -203,8 +209,7 @@ impl Effects<'_> {
                 && !loss.has_other_volume
         };
         let is_described = self.persistent_losses().any(says_empty);
-        (self.creates_volume && is_empty && !is_described)
-            .then(|| localized!("新しいボリュームは空です。", "A new volume starts empty."))
+        (self.creates_volume && is_empty && !is_described).then(new_volume_is_empty)
     }
 
     /// Describes each of the [`Effects::shared_disks`].
@@ -246,13 +251,19 @@ impl Effects<'_> {
 }
 
 /// Says that a new volume for these unbound or missing PVCs is empty, and guesses which PVs have
-/// their data. Returns `None` if there are no PVCs. `namespace` is as for [`Loss::description`].
+/// their data. Returns `None` if there are no PVCs. A PVC that is the `subject` of the answer is not
+/// named again. `namespace` is as for [`Loss::description`].
 #[must_use]
-pub fn describe_empty_volumes(bindings: &[&Binding<'_>], namespace: &str) -> Option<Text> {
+pub fn describe_empty_volumes(
+    bindings: &[&Binding<'_>],
+    namespace: &str,
+    subject: Option<&ObjectRef>,
+) -> Option<Text> {
     let claims = BTreeSet::from_iter(bindings.iter().map(|it| it.claim.name_from(namespace)));
     let Text { ja, en } = list_names(claims.iter().map(String::as_str));
     let caution = match claims.len() {
         0 => return None,
+        1 if subject == Some(&bindings[0].claim) => new_volume_is_empty(),
         1 => localized!(
             "プロビジョニングされると、PVC {ja} には新しい空のボリュームが割り当てられます。",
             "If provisioned, PVC {en} gets a new, empty volume."
@@ -274,6 +285,10 @@ pub fn describe_empty_volumes(bindings: &[&Binding<'_>], namespace: &str) -> Opt
         "以前のデータは PV {ja} にあるかもしれません。",
         "Earlier data may be on {kind} {en}."
     )))
+}
+
+fn new_volume_is_empty() -> Text {
+    localized!("新しいボリュームは空です。", "A new volume starts empty.")
 }
 
 /// Returns the warning that two pods write to a PV. Only a simulation finds that, as it depends on

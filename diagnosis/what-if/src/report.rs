@@ -123,7 +123,7 @@ impl Report<'_, '_> {
         let mut cautions = self.effects.describe_scratch_data("");
         let bindings = self.effects.bindings.iter();
         let passed_over = Vec::from_iter(bindings.filter(|it| !it.unused_volumes.is_empty()));
-        cautions.extend(effects::describe_empty_volumes(&passed_over, ""));
+        cautions.extend(effects::describe_empty_volumes(&passed_over, "", None));
         cautions.extend(self.effects.describe_shared_disks());
         cautions.extend(self.effects.outages.iter().map(|it| it.description()));
         cautions.extend(earlier.iter().map(|loss| loss.headline()));
@@ -209,8 +209,7 @@ impl Report<'_, '_> {
     /// Returns the commands that keep the PVs from being deleted.
     fn retain_commands(&self) -> Vec<String> {
         let options = cluster_options(self.index.observed);
-        let deleted = (self.effects.persistent_losses()).filter(|loss| loss.kind.is_deletion());
-        let own = deleted.filter(|loss| loss.same_disk_as.is_none());
+        let own = (self.effects.persistent_losses()).filter(|loss| loss.deletes_own_volume());
         let names = own.filter_map(|loss| safe_name(&loss.volume.name));
         let command = |name| {
             format!(

@@ -210,6 +210,8 @@ pub(crate) struct Diagnostic {
     pub(crate) outlook: Option<Text>,
     /// The caution that a new volume will be empty, which follows the outlook.
     pub(crate) empty_volume: Option<Text>,
+    /// The PVCs that `empty_volume` is about.
+    pub(crate) empty_claims: Vec<ObjectRef>,
     /// The causal chain, from the object to the root cause.
     pub(crate) reasons: Vec<Reason>,
     /// See [`LocalizedDiagnostic::deletes`].
@@ -390,6 +392,7 @@ impl Diagnostic {
             root_cause: None,
             outlook: None,
             empty_volume: None,
+            empty_claims: Vec::new(),
             reasons: Vec::new(),
             deletes: Vec::new(),
             fixes: Vec::new(),

@@ -83,7 +83,7 @@ pub(crate) fn check_all(index: &Index<'_>, diagnostic: &Diagnostic) -> Vec<Fix> 
     let plans = expand_rules(index, diagnostic)
         .into_iter()
         .map(|plan| Plan {
-            is_empty_volume_announced: diagnostic.empty_volume.is_some(),
+            announced_claims: diagnostic.empty_claims.clone(),
             ..plan
         });
     let mut fixes = Vec::from_iter(plans.map(|plan| Fix::check(index, &subject, plan)));
@@ -172,8 +172,7 @@ pub(crate) fn announce_data_loss(
             && (claims.contains(claim) || [&claim.name, &loss.volume.name].contains(&&subject.name))
     });
     for loss in losses {
-        // The other PVs of the same storage lose their data, but are not deleted themselves.
-        if loss.same_disk_as.is_none() {
+        if loss.deletes_own_volume() {
             let headline = describe_unnamed(loss.headline());
             diagnostic.alert = std::mem::take(&mut diagnostic.alert).and(&headline);
         }

@@ -14,8 +14,17 @@ use std::collections::{HashMap, HashSet};
 use tsunagu_model::names::Name;
 use tsunagu_model::volume::ReclaimPolicy;
 
-/// The terms, in lowercase, with which a provisioning error refers to the data source of its PVC.
-const DATA_SOURCE_TERMS: [&str; 5] = ["datasource", "data source", "snapshot", "clone", "populat"];
+/// The phrases, in lowercase, with which a provisioning error refers to the data source of its PVC.
+/// Each has a space, so that the name of a StorageClass or a PVC cannot contain it. The leading
+/// spaces rule out "resource".
+const DATA_SOURCE_TERMS: [&str; 6] = [
+    "datasource type",
+    "data source",
+    " source snapshot",
+    " source volume",
+    " source pvc",
+    "from snapshot",
+];
 
 impl ObservedState {
     /// Derives the current time from objects for which the input has both an age and a creation

@@ -169,10 +169,8 @@ impl ObservedState {
             return None;
         }
         let candidates = self.volumes.iter().filter(|volume| {
-            matches!(
-                volume.status.value(),
-                Some(VolumeStatus::Released | VolumeStatus::Available | VolumeStatus::Failed)
-            ) && volume.claim_ref() == Some((namespace, claim))
+            volume.status.value().is_some_and(VolumeStatus::is_unbound)
+                && volume.claim_ref() == Some((namespace, claim))
         });
         candidates.min_by_key(|volume| {
             (

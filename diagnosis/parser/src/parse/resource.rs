@@ -148,10 +148,7 @@ impl ObservedState {
 
 /// Returns whether a PV is bound to a PVC in a namespace other than this one.
 fn is_bound_outside(volume: &Volume, namespace: &str) -> bool {
-    let is_unbound = matches!(
-        volume.status.value(),
-        Some(VolumeStatus::Available | VolumeStatus::Released | VolumeStatus::Failed)
-    );
+    let is_unbound = volume.status.value().is_some_and(VolumeStatus::is_unbound);
     !is_unbound
         && volume
             .claim_ref()

@@ -97,8 +97,8 @@ pub(crate) struct Plan {
     pub(crate) rule: Option<&'static Rule>,
     /// The Released PVs that the plan means to do without.
     pub(crate) abandoned: Vec<String>,
-    /// Whether the answer already says that a new volume is empty.
-    pub(crate) is_empty_volume_announced: bool,
+    /// The PVCs of which the answer already says that a new volume is empty.
+    pub(crate) announced_claims: Vec<ObjectRef>,
     /// Whether the cause is only likely, so that no command may change anything.
     pub(crate) is_tentative: bool,
     /// What the simulator has shown, if the plan was simulated.
@@ -150,7 +150,7 @@ impl Plan {
     /// Creates a plan whose steps have their standard sentences.
     pub(crate) fn from_actions(actions: impl IntoIterator<Item = Action>) -> Plan {
         Plan {
-            is_empty_volume_announced: false,
+            announced_claims: Vec::new(),
             steps: actions.into_iter().map(PlannedStep::from).collect(),
             risks: Vec::new(),
             notes: Vec::new(),

@@ -354,12 +354,11 @@ impl HypothesisBuilder<'_> {
         let is_static = |volume: &&Volume| {
             // A manifest as the user wrote it has no status.
             let is_written = volume.provisioned == Some(false) && !volume.meta.has_manifest;
-            volume.status.value().map_or(is_written, |status| {
-                matches!(
-                    status,
-                    VolumeStatus::Available | VolumeStatus::Released | VolumeStatus::Failed
-                )
-            }) && volume.provisioned != Some(true)
+            volume
+                .status
+                .value()
+                .map_or(is_written, VolumeStatus::is_unbound)
+                && volume.provisioned != Some(true)
                 && !volume.meta.name.starts_with("pvc-")
         };
         // Consider only PVs that may have the PVC's StorageClass or that are reserved for the PVC.

@@ -23,12 +23,18 @@ pub(super) fn announce(evidence: &Evidence<'_>, diagnostics: &mut [Diagnostic]) 
         }
         let mut changes =
             Vec::from_iter(diagnostic.subjects().flat_map(|it| unblock(evidence, it)));
+        // Every PVC has to count as Pending before a workload that uses it is unblocked.
         changes.sort_by_key(|change| !matches!(change, Change::AssumePending(_)));
         let effects = Effects::of(&evidence.index, &changes);
         let mut bindings = Vec::from_iter(effects.bindings.iter());
         bindings.retain(|it| it.before.is_none() && it.is_empty && !is_ephemeral(evidence, it));
         bindings.retain(|it| announced.insert(it.claim.clone()) || !diagnostic.fixes.is_empty());
-        let caution = describe_empty_volumes(&bindings, &diagnostic.namespace);
+        let caution = describe_empty_volumes(
+            &bindings,
+            &diagnostic.namespace,
+            Some(&diagnostic.subject()),
+        );
+        diagnostic.empty_claims = bindings.iter().map(|it| it.claim.clone()).collect();
         diagnostic.empty_volume = caution.map(describe_unnamed);
     }
 }

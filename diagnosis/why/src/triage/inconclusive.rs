@@ -272,7 +272,7 @@ pub(super) fn diagnose_volume(evidence: &Evidence<'_>, volume: &Volume) -> Optio
     let name = &volume.meta.name;
     match volume.status.value() {
         Some(VolumeStatus::Bound | VolumeStatus::Available) => None,
-        Some(VolumeStatus::Released) => {
+        Some(VolumeStatus::Released | VolumeStatus::Failed) => {
             let mut claims = evidence.observed.claims.iter();
             let lost = claims.find(|claim| {
                 claim.status.is(ClaimStatus::Lost)

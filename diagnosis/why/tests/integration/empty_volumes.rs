@@ -13,9 +13,6 @@ use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, Part, diagnose_objects};
 /// The name of the PV that the tests add to an input.
 const VOLUME: &str = "earlier-data";
 
-/// The end of the caution about a PVC that has no volume.
-const CAUTION: &str = "new, empty volume";
-
 /// The phrases with which a fix asks for a new volume, in lowercase.
 const NEW_VOLUME_PHRASES: [&str; 11] = [
     "create a pv that",
@@ -203,7 +200,7 @@ fn a_fix_that_makes_a_new_volume_says_that_it_is_empty() {
     let of_inputs = inputs().flat_map(|(name, input)| {
         let answers = report(&input).items.into_iter();
         let fixes = answers
-            .filter(|it| !it.outlook.contains(CAUTION))
+            .filter(|it| !it.outlook.contains("empty"))
             .flat_map(|it| it.fixes);
         fixes.map(move |fix| (name.clone(), fix))
     });
@@ -307,24 +304,30 @@ fn cautions(input: &str, object: &str) -> (usize, String) {
 
 #[test]
 fn an_unbound_or_missing_pvc_is_announced_once_whatever_blocks_its_pod() {
-    for (dump, object, claim, has_guess) in [
-        ("cordon-and-pv-of-another-size", "deploy/mail", "mail", true),
+    for (dump, object, caution, has_guess) in [
+        (
+            "cordon-and-pv-of-another-size",
+            "deploy/mail",
+            "PVC mail gets",
+            true,
+        ),
         (
             "cordon-and-renamed-pvc",
             "deploy/blog",
-            "blog-content",
+            "PVC blog-content gets",
             false,
         ),
+        // This answer is about the PVC itself.
         (
             "quota-refuses-pvc-after-reinstall",
             "sts/orders-db",
-            "data-orders-db-0",
+            "A new volume starts empty",
             true,
         ),
     ] {
         let (count, outlooks) = cautions(&recorded_dump(dump), object);
         assert_eq!(count, 1, "{dump}");
-        assert_contains(&outlooks, &format!("PVC {claim} gets a {CAUTION}"));
+        assert_contains(&outlooks, caution);
         assert_eq!(outlooks.contains("may be on PV"), has_guess, "{dump}");
     }
 }
@@ -363,6 +366,8 @@ fn a_pvc_whose_error_is_about_its_data_source_is_not_announced() {
         cautions(&provisioning_error("data", &message), "pvc/data").0
     };
     assert_eq!(count("UnauthorizedOperation"), 1);
+    assert_eq!(count("failed to adjust resource pvc-1"), 1);
+    assert_eq!(count("secret snapshot-clone not found"), 1);
     assert_eq!(
         count("error getting handle for DataSource Type VolumeSnapshot by Name nightly"),
         0
@@ -380,5 +385,5 @@ fn a_refused_pvc_is_announced_if_the_last_event_is_about_its_pod() {
          error: failed to create PVC data-db-0: {error}\n"
     ));
     assert_eq!(answer.object, "pod/db-0");
-    assert_contains(&answer.outlook, &format!("PVC data-db-0 gets a {CAUTION}"));
+    assert_contains(&answer.outlook, "PVC data-db-0 gets a new, empty volume");
 }

@@ -169,6 +169,13 @@ pub enum VolumeStatus {
     Other(String),
 }
 
+impl VolumeStatus {
+    /// Returns whether it shows that no PVC is bound to the PV.
+    pub fn is_unbound(&self) -> bool {
+        matches!(self, Self::Available | Self::Released | Self::Failed)
+    }
+}
+
 /// The Ready condition of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Display)]
 pub enum Readiness {

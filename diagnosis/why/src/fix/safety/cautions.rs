@@ -66,7 +66,9 @@ impl Check<'_, '_> {
         let namespace = &self.subject.namespace;
         let losses = effects.persistent_losses();
         let mut cautions = Vec::from_iter(losses.map(|loss| loss.description(namespace)));
-        if !self.plan.is_empty_volume_announced {
+        let announced = &self.plan.announced_claims;
+        let mut empty = effects.bindings.iter().filter(|binding| binding.is_empty);
+        if announced.is_empty() || empty.any(|binding| !announced.contains(&binding.claim)) {
             cautions.extend(effects.describe_new_volume());
         }
         cautions.extend(effects.describe_scratch_data(namespace));

@@ -46,8 +46,7 @@ impl Check<'_, '_> {
 
         // A PV is retained even if a step above keeps its PVC, as that takes effect only later.
         let deleted = unprotected.persistent_losses();
-        let deleted =
-            Vec::from_iter(deleted.filter(|it| it.kind.is_deletion() && it.same_disk_as.is_none()));
+        let deleted = Vec::from_iter(deleted.filter(|loss| loss.deletes_own_volume()));
         let notes = deleted.iter().flat_map(|loss| loss.assumptions());
         self.plan.notes.extend(notes);
         let retain = deleted
