@@ -21,7 +21,7 @@ pub(crate) struct Activity {
     is_new_line: bool,
     /// The writes to the store since the start of the last command line that made a request.
     recent_writes: Vec<Change>,
-    /// The `resourceVersion` of each of those that is a user's update.
+    /// The `resourceVersion` of each of the `recent_writes` that is a user's update.
     user_updates: Vec<String>,
 }
 

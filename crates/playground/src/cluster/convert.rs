@@ -39,7 +39,7 @@ pub(super) fn pod(object: &Object, store: &Store) -> PodSpec {
     store.apply_runtime_class(&mut pod["spec"]);
     let mut constraints = PodConstraints::from_json(&pod, &object.key.namespace);
     constraints.scheduling.external_workload = workload(object, store);
-    let is_read_only = |volume: &Value| volume.at("/persistentVolumeClaim/readOnly") == true;
+    let has_read_only_claim = |volume: &Value| volume.at("/persistentVolumeClaim/readOnly") == true;
     PodSpec {
         namespace: Name::new_unchecked(&object.key.namespace),
         node_name: optional_name(pod.node_name().unwrap_or_default()),
@@ -47,7 +47,7 @@ pub(super) fn pod(object: &Object, store: &Store) -> PodSpec {
         unreachable_toleration: unreachable_toleration(&constraints.scheduling),
         termination_grace: Millis::secs(constraints.grace_period_seconds.into()),
         scheduling: Arc::new(constraints.scheduling),
-        read_only: claims_where(object, is_read_only),
+        read_only: claims_where(object, has_read_only_claim),
         read_only_mounts: claims_where(object, |volume| !has_writable_mount(object, volume)),
         ..PodSpec::new(
             Name::new_unchecked(&object.key.name),
@@ -69,7 +69,7 @@ fn claims_where(pod: &Object, condition: impl Fn(&Value) -> bool) -> Vec<Name> {
 }
 
 /// Returns whether a container can write to a volume of its pod. An init container that runs to
-/// completion does not count, because the model takes a writer for one until the pod ends.
+/// completion does not count, because the model would count it as writing until the pod ends.
 fn has_writable_mount(pod: &Object, volume: &Value) -> bool {
     let sidecars = pod.spec().init_containers().iter();
     let sidecars = sidecars.filter(|container| container.is_sidecar());

@@ -1,7 +1,8 @@
 //! The controllers that keep a PVC while a pod uses it, and a PV while it is bound.
 //!
-//! The model decides when their finalizers come off. This module puts them on, and handles the other
-//! finalizers, such as those of a CSI driver, which the model does not know. One on a PV keeps only the object, and not its volume.
+//! The model decides when a PVC or a PV is removed. This module puts the protection finalizers on,
+//! and handles the other finalizers, such as those of a CSI driver, which the model does not know.
+//! Another finalizer on a PV keeps only the object, and not its volume.
 //!
 //! Source: Kubernetes v1.34 `pvcprotection`, `pvprotection` and `modifyDeletionFinalizers` in
 //! `pkg/controller/volume`; `handleProtectionFinalizer` of the external-provisioner, and
@@ -40,7 +41,8 @@ pub(super) fn sync(cluster: &mut Cluster) {
     }
     let has_others = |volume: &Object| volume.finalizers().iter().any(|it| it != VOLUME_PROTECTION);
     for volume in cluster.store.select(Kind::VOLUME, has_others) {
-        // The model keeps an unbound PV for as long as the finalizers of its driver do.
+        // Kubernetes removes pv-protection as soon as the PV is unbound. The mirror does so only
+        // when the model removes the PV, which may have to wait for a detach.
         if volume.is_terminating() && volume.phase() != "Bound" {
             cluster
                 .store

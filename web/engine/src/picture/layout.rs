@@ -314,7 +314,7 @@ fn all_storage(cluster: &Cluster) -> Vec<Storage<'_>> {
     for (id, volume) in world.volumes() {
         if volume.exists() || had_files(id) {
             let claim = bound_claim(world, id, volume);
-            let nodes = directory_nodes(cluster, id).into_iter();
+            let nodes = drawn_nodes(cluster, id).into_iter();
             storage.extend(nodes.map(|node| Storage::Volume {
                 id,
                 volume,
@@ -335,7 +335,7 @@ fn all_storage(cluster: &Cluster) -> Vec<Storage<'_>> {
 /// Returns the node of each disk that is drawn for a PV. A host path that several nodes can use is a
 /// separate directory on each, and gets a disk for each node that has the directory or a pod with
 /// the PV. Any other PV is one disk without a node.
-fn directory_nodes(cluster: &Cluster, id: VolumeId) -> Vec<Option<NodeId>> {
+fn drawn_nodes(cluster: &Cluster, id: VolumeId) -> Vec<Option<NodeId>> {
     let has_user = |node: NodeId| {
         cluster.world().pods().any(|(_, pod)| {
             let mut volumes = pod.volumes.iter().flatten();

@@ -1,7 +1,8 @@
 //! Tells the store and the model what the containers of a pod are doing.
 //!
-//! Apart from the condition `DisruptionTarget`, this is the only writer of a pod's status. It therefore also sets what the scheduler, the node
-//! lifecycle controller and the pod garbage collector would.
+//! Apart from the condition `DisruptionTarget`, this is the only writer of a pod's status. It
+//! therefore also sets what the scheduler, the node lifecycle controller and the pod garbage
+//! collector would.
 //!
 //! Source: Kubernetes v1.34 `generateAPIPodStatus` in `pkg/kubelet/kubelet_pods.go`, and
 //! `pkg/kubelet/status`.

@@ -66,6 +66,7 @@ pub(crate) fn unprocessed(volume: &str, error: &str) -> String {
          failed to process volumes=[{volume}]: {error}"
     )
 }
+
 /// Returns the kubelet's error after `mount` has printed `output`.
 pub(super) fn mount_failed(spec: &Value, format: &str, operands: &str, output: &str) -> String {
     let mut options = mount_options(spec).collect::<Vec<_>>().join(",");
