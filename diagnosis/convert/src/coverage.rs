@@ -620,7 +620,7 @@ impl<'a, 's> Coverage<'a, 's> {
         let name = &volume.meta.name;
         let attachments = self.index.attachments(name);
         // With node affinity, a hostPath PV behaves like a local one.
-        let is_local = volume.affinity.is_some() && volume.meta.unmodeled == ["spec.hostPath"];
+        let is_local = volume.affinity.is_some() && volume.is_host_path();
         if attachments.is_empty() && !is_local {
             self.gaps
                 .extend(Gap::fields(Kind::Pv, name, &volume.meta.unmodeled));

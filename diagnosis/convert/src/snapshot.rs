@@ -47,8 +47,7 @@ const DIRECTORY_DRIVER: &str = "in-tree-directory";
 /// `nfs` and `local` as unmodeled, so a manifest with no such field, or only `hostPath`, is a
 /// directory.
 fn non_csi_driver(volume: &observed::Volume) -> &'static str {
-    let mut unmodeled = volume.meta.unmodeled.iter();
-    if volume.meta.has_manifest && unmodeled.all(|field| field == "spec.hostPath") {
+    if volume.is_host_path() || (volume.meta.has_manifest && volume.meta.unmodeled.is_empty()) {
         DIRECTORY_DRIVER
     } else {
         NON_CSI_DRIVER

@@ -208,9 +208,9 @@ pub(crate) struct Diagnostic {
     /// Whether and when the problem resolves. `None` if that follows from `resolution` and
     /// `recovery_secs`.
     pub(crate) outlook: Option<Text>,
-    /// The caution that a new volume will be empty, which follows the outlook.
+    /// The caution that a pod may start on an empty volume, which follows the outlook.
     pub(crate) empty_volume: Option<Text>,
-    /// The PVCs that `empty_volume` is about.
+    /// The PVCs of which `empty_volume` says that a new volume is empty.
     pub(crate) empty_claims: Vec<ObjectRef>,
     /// The causal chain, from the object to the root cause.
     pub(crate) reasons: Vec<Reason>,

@@ -1,4 +1,5 @@
-//! Says that a new volume for an unbound or missing PVC will be empty.
+//! Says that a new volume for an unbound or missing PVC will be empty, and that a `hostPath` PV
+//! does not follow its pod to another node.
 //!
 //! Whatever unblocks a workload can get such a PVC provisioned. The caution therefore depends on
 //! neither the cause nor the fix, and not on whether a PV with earlier data is found.
@@ -6,10 +7,12 @@
 use crate::diagnostic::Diagnostic;
 use crate::evidence::Evidence;
 use crate::simulation::Resolution;
+use crate::text::localized;
 use std::collections::BTreeSet;
 use tsunagu_convert::ObjectRef;
-use tsunagu_convert::text::describe_unnamed;
+use tsunagu_convert::text::{describe_unnamed, list_names};
 use tsunagu_effects::{Binding, Change, Effects, describe_empty_volumes};
+use tsunagu_i18n::Text;
 use tsunagu_parser::message::MessageKind;
 use tsunagu_parser::observed::Kind;
 
@@ -35,8 +38,48 @@ pub(super) fn announce(evidence: &Evidence<'_>, diagnostics: &mut [Diagnostic]) 
             Some(&diagnostic.subject()),
         );
         diagnostic.empty_claims = bindings.iter().map(|it| it.claim.clone()).collect();
-        diagnostic.empty_volume = caution.map(describe_unnamed);
+        let cautions = [caution, describe_host_paths(evidence, diagnostic)]
+            .into_iter()
+            .flatten();
+        diagnostic.empty_volume = cautions
+            .reduce(|all, next| all.and(&next))
+            .map(describe_unnamed);
     }
+}
+
+/// Says that the files of the `hostPath` PVs of an answer stay on their node. Without node affinity,
+/// nothing keeps the pod there, and it finds another directory on any other node.
+fn describe_host_paths(evidence: &Evidence<'_>, diagnostic: &Diagnostic) -> Option<Text> {
+    let Evidence {
+        index, observed, ..
+    } = evidence;
+    let has_one_node = observed.lists(Kind::Node) && observed.nodes.iter().count() == 1;
+    if has_one_node || diagnostic.resolution == Resolution::Healthy {
+        return None;
+    }
+
+    let mut names = BTreeSet::new();
+    for claim in diagnostic
+        .subjects()
+        .flat_map(|subject| claims_of(evidence, &subject))
+    {
+        let bound = claim
+            .find(&observed.claims)
+            .and_then(|claim| index.volume_of(claim));
+        // A fix may give an unbound PVC its earlier PV back.
+        let earlier = index.unbound_volumes(&claim.namespace, &claim.name);
+        let volumes = bound.into_iter().chain(earlier);
+        let unpinned = volumes.filter(|volume| volume.is_host_path() && volume.affinity.is_none());
+        names.extend(unpinned.map(|volume| volume.meta.name.as_str()));
+    }
+    if names.is_empty() {
+        return None;
+    }
+    let Text { ja, en } = list_names(names);
+    Some(localized!(
+        "hostPath の PV ({ja}) のファイルは元のノードに残るため、別のノードの Pod からは見えません。",
+        "The files of a hostPath PV ({en}) stay on their node, so a pod on another node starts without them."
+    ))
 }
 
 /// Returns the changes that let an object and its PVCs go on.

@@ -387,3 +387,20 @@ fn a_refused_pvc_is_announced_if_the_last_event_is_about_its_pod() {
     assert_eq!(answer.object, "pod/db-0");
     assert_contains(&answer.outlook, "PVC data-db-0 gets a new, empty volume");
 }
+
+#[test]
+fn a_host_path_that_may_not_follow_its_pod_is_announced() {
+    let is_announced = |source: &str| {
+        let fields = format!("claimRef: {{namespace: shop, name: data, uid: old}}, {source}");
+        let input = claim("data", "1Gi") + &volume("Released", &fields);
+        cautions(&input, "pvc/data")
+            .1
+            .contains("stay on their node")
+    };
+    assert!(is_announced("hostPath: {path: /mnt/data}"));
+    assert!(!is_announced("nfs: {server: files, path: /data}"));
+    assert!(!is_announced(
+        "hostPath: {path: /mnt/data}, nodeAffinity: {required: {nodeSelectorTerms: \
+         [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [a]}]}]}}"
+    ));
+}

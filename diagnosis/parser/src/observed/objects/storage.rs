@@ -187,6 +187,11 @@ impl Volume {
         self.status.is(VolumeStatus::Released) || self.status.is(VolumeStatus::Failed)
     }
 
+    /// Returns whether its manifest has a `hostPath`, and nothing else that is not modeled.
+    pub fn is_host_path(&self) -> bool {
+        self.meta.unmodeled == ["spec.hostPath"]
+    }
+
     /// Returns the phase of a PV that is not bound. It is taken to be Released unless the input
     /// shows another.
     pub fn unbound_phase(&self) -> &'static str {
