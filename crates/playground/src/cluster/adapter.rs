@@ -22,7 +22,7 @@
 //! | Labels, controller | Store | At each change |
 //! | `spec.nodeName` | Model, unless the author sets it | When it is scheduled |
 //! | Deletion | Either can start it | At once. The mirror ends it when the model does, or the kubelet if a user's mount has held it up |
-//! | `status` | The runtime's kubelet | The model gets only whether it is ready or finished |
+//! | `status` | The runtime's kubelet | The model gets only whether it is ready or finished, and which PVCs it can write to |
 //!
 //! | PVC | Owner | Copied |
 //! |---|---|---|

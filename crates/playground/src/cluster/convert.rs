@@ -9,11 +9,10 @@ use crate::objects::selector::{labels_in, requirements};
 use crate::objects::values::quantity;
 use crate::objects::volume::{csi_source, is_read_only};
 use crate::objects::{
-    ClaimExt, ClassExt, ContainerExt, PodExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt,
-    WorkloadExt, meta,
+    ClaimExt, ClassExt, PodExt, PodSpecExt, ResourceExt, StorageExt, VolumeExt, WorkloadExt, meta,
 };
 use crate::seeds::hash;
-use crate::store::{Key, Object, Store};
+use crate::store::{Object, Store};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use tsunagu_manifests::drivers::{NO_PROVISIONER, regional_driver};
@@ -47,36 +46,12 @@ pub(super) fn pod(object: &Object, store: &Store) -> PodSpec {
         unreachable_toleration: unreachable_toleration(&constraints.scheduling),
         termination_grace: Millis::secs(constraints.grace_period_seconds.into()),
         scheduling: Arc::new(constraints.scheduling),
-        read_only: claims_where(object, has_read_only_claim),
-        read_only_mounts: claims_where(object, |volume| !has_writable_mount(object, volume)),
+        read_only: object.claims_where(has_read_only_claim),
         ..PodSpec::new(
             Name::new_unchecked(&object.key.name),
-            claims_where(object, |_| true),
+            object.claims_where(|_| true),
         )
     }
-}
-
-/// Returns the PVCs of a pod for which a condition holds in each volume that names them.
-fn claims_where(pod: &Object, condition: impl Fn(&Value) -> bool) -> Vec<Name> {
-    let holds = |claim: &Key| {
-        let mut volumes = pod.claims().filter(|(_, other)| other == claim);
-        volumes.all(|(volume, _)| condition(volume))
-    };
-    let claims = pod.claims().map(|(_, claim)| claim).filter(holds);
-    claims
-        .map(|claim| Name::new_unchecked(&claim.name))
-        .collect()
-}
-
-/// Returns whether a container can write to a volume of its pod. An init container that runs to
-/// completion does not count, because the model would count it as writing until the pod ends.
-fn has_writable_mount(pod: &Object, volume: &Value) -> bool {
-    let sidecars = pod.spec().init_containers().iter();
-    let sidecars = sidecars.filter(|container| container.is_sidecar());
-    sidecars
-        .chain(pod.spec().containers())
-        .flat_map(ContainerExt::volume_uses)
-        .any(|mount| mount["name"] == volume["name"] && mount["readOnly"] != true)
 }
 
 /// The model clones PVCs itself, and takes a restored snapshot for an empty volume.

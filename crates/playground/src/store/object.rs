@@ -6,6 +6,7 @@ use crate::objects::{PodExt, PodSpecExt, ResourceExt, pod};
 use serde_json::{Value, json};
 use std::ops::Deref;
 use std::rc::Rc;
+use tsunagu_model::names::Name;
 
 /// One version of an object, which is cheap to clone. It dereferences to its manifest, so it has
 /// the accessors of [`crate::objects`]. Those here need its key, or are cached.
@@ -77,6 +78,18 @@ impl Object {
             };
             Some((volume, self.key.sibling(Kind::CLAIM, name)))
         })
+    }
+
+    /// Returns the PVCs of a pod for which a condition holds in each volume that names them.
+    pub(crate) fn claims_where(&self, condition: impl Fn(&Value) -> bool) -> Vec<Name> {
+        let holds = |claim: &Key| {
+            let mut volumes = self.claims().filter(|(_, other)| other == claim);
+            volumes.all(|(volume, _)| condition(volume))
+        };
+        let claims = self.claims().map(|(_, claim)| claim).filter(holds);
+        claims
+            .map(|claim| Name::new_unchecked(&claim.name))
+            .collect()
     }
 
     pub(crate) fn is_owned_by(&self, owner: &Object) -> bool {

@@ -47,7 +47,7 @@ struct Volume {
 /// Where `readOnly` is set, if anywhere.
 #[derive(Clone, Copy, PartialEq)]
 enum Access {
-    ReadWrite,
+    Writable,
     ReadOnlyClaim,
     ReadOnlyMount,
     ReadOnlyOption,
@@ -135,7 +135,7 @@ impl Volume {
 
         let files = json!({
             "volume.yaml": self.manifests(),
-            "seed.yaml": self.deployment("seed", "node-a", Access::ReadWrite),
+            "seed.yaml": self.deployment("seed", "node-a", Access::Writable),
             "site.yaml": self.deployment("site", "node-a", access),
             "second.yaml": self.deployment("second", "node-b", access),
         });
@@ -152,7 +152,7 @@ impl Volume {
                 .iter()
                 .any(|source| source.contains_key("hostPath"));
         match access {
-            Access::ReadWrite | Access::ReadOnlyClaim => true,
+            Access::Writable | Access::ReadOnlyClaim => true,
             Access::ReadOnlyMount => !self.raw,
             Access::ReadOnlyOption => !self.raw && !is_host_path,
         }
@@ -191,7 +191,7 @@ fn check(access: Access) {
         assert_eq!(words.len(), table.accidents.len(), "{volume:?}");
         for (accident, word) in table.accidents.iter().zip(words) {
             let expected = match word {
-                "writers" | "detached" if access != Access::ReadWrite => "-",
+                "writers" | "detached" if access != Access::Writable => "-",
                 _ => word,
             };
             let actual = loss_after(start.clone(), accident);
@@ -206,7 +206,7 @@ fn check(access: Access) {
 
 #[test]
 fn pods_that_can_write() {
-    check(Access::ReadWrite);
+    check(Access::Writable);
 }
 
 #[test]
@@ -222,4 +222,34 @@ fn pods_with_read_only_volume_mounts() {
 #[test]
 fn a_pv_with_the_mount_option_ro() {
     check(Access::ReadOnlyOption);
+}
+
+#[test]
+fn only_a_container_that_has_started_is_a_writer() {
+    let volume: Volume = serde_json::from_value(json!({
+        "source": {"csi": {"driver": "disk.csi.example", "volumeHandle": "a"}},
+        "mode": "ReadWriteMany",
+        "losses": "",
+    }))
+    .expect("it is a row");
+    let loss_with = |access: Access, pod: Value| {
+        let second = volume.deployment("second", "node-b", access);
+        let mut second: Value = serde_json::from_str(&second).expect("it is JSON");
+        json_patch::merge(&mut second["spec"]["template"]["spec"], &pod);
+        let accident = Accident {
+            name: "second node".into(),
+            lines: vec![format!("echo '{second}' | kubectl apply -f -")],
+        };
+        loss_after(volume.start(Access::Writable), &accident)
+    };
+
+    let cannot_start = json!({"securityContext": {"runAsNonRoot": true}});
+    assert_eq!(loss_with(Access::Writable, cannot_start), "-");
+    let init_writer = json!({"initContainers": [{
+        "name": "init",
+        "image": "busybox",
+        "command": ["sleep", "10"],
+        "volumeMounts": [{"name": "data", "mountPath": "/data"}],
+    }]});
+    assert_eq!(loss_with(Access::ReadOnlyMount, init_writer), "writers");
 }

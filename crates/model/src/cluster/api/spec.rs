@@ -419,9 +419,6 @@ pub struct PodSpec {
     pub claims: Vec<Name>,
     /// The PVCs whose entry in `volumes` sets `readOnly`, so that the node mounts them read-only.
     pub read_only: Vec<Name>,
-    /// The PVCs that no container can write to, because each of their `volumeMounts` sets
-    /// `readOnly`. The node may still mount them read-write, and then expands their filesystems.
-    pub read_only_mounts: Vec<Name>,
     /// A `spec.nodeName` set by the user, which bypasses the scheduler.
     pub node_name: Option<Name>,
     /// `nodeSelector`
@@ -469,7 +466,6 @@ impl PodSpec {
             name,
             claims,
             read_only: Vec::new(),
-            read_only_mounts: Vec::new(),
             node_name: None,
             node_selector: Vec::new(),
             one_per_node: false,

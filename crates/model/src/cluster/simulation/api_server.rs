@@ -62,6 +62,11 @@ impl World {
                 self.set_containers_ready(*pod, *are_ready, log);
                 Ok(())
             }
+            Command::SetUnwrittenClaims(pod, claims) => {
+                self.require_pod(*pod)?;
+                self.set_unwritten_claims(*pod, claims, log);
+                self.record_update(log, ObjectRefs::pod(*pod))
+            }
             Command::SetPodLabels(id, labels) => self.set_pod_labels(*id, labels, log),
             Command::CreatePod(spec) => self.create_pod(spec, log),
             Command::Write {

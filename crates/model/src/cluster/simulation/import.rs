@@ -356,6 +356,7 @@ impl World {
             phase: observed.phase,
             ready: observed.ready,
             containers_ready: true,
+            unwritten_claims: Vec::new(),
             deletion_requested_at: observed.deletion_requested_at,
             removed: observed.removed,
             volumes: None,

@@ -9,7 +9,7 @@
 
 use super::{PodSandbox, PodSync};
 use crate::json::{JsonExt, non_empty};
-use crate::objects::{PodSpecExt, ResourceExt, meta, pod};
+use crate::objects::{ContainerExt, PodSpecExt, ResourceExt, meta, pod};
 use crate::runtime::container::{Container, State};
 use crate::runtime::network::{node_address, pod_address};
 use serde_json::{Value, json};
@@ -61,7 +61,8 @@ impl PodSync<'_> {
         (is_reported && sandbox.pod.is_same_version(&self.object)).then(|| sandbox.summary())
     }
 
-    /// Returns what the model does not know yet: whether the pod is ready, and whether it has ended.
+    /// Returns what the model does not know yet: whether the pod is ready, which PVCs it cannot
+    /// write to, and whether it has ended.
     pub(super) fn commands_for_model(&self) -> Vec<Command> {
         let mut commands = Vec::new();
         if self.pod.removed {
@@ -72,6 +73,12 @@ impl PodSync<'_> {
         if self.pod.containers_ready != are_ready {
             commands.push(Command::SetContainersReady(self.id, are_ready));
         }
+        if self.pod.process_running && self.pod.is_active() {
+            let unwritten = self.object.claims_where(|volume| !self.can_write(volume));
+            if self.pod.unwritten_claims != unwritten {
+                commands.push(Command::SetUnwrittenClaims(self.id, unwritten));
+            }
+        }
         if self.pod.process_running
             && self.pod.is_active()
             && let Some(succeeded) = self.outcome()
@@ -80,6 +87,17 @@ impl PodSync<'_> {
             commands.push(Command::FinishPod { pod, succeeded });
         }
         commands
+    }
+
+    /// Returns whether a container has a writable mount of one of the pod's volumes. A container
+    /// counts from its first start until it has exited for good, and so also between restarts.
+    fn can_write(&self, volume: &Value) -> bool {
+        let specs = self.object.spec().all_containers();
+        specs
+            .zip(self.containers())
+            .filter(|(_, container)| container.has_started() && container.exit_code().is_none())
+            .flat_map(|(spec, _)| spec.volume_uses())
+            .any(|mount| mount["name"] == volume["name"] && mount["readOnly"] != true)
     }
 
     /// Returns whether the pod has succeeded, once none of its containers will run again.

@@ -7,7 +7,7 @@
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{PodId, VolumeId};
-use crate::cluster::api::object::{Volume, WriteSession};
+use crate::cluster::api::object::{Pod, Volume, WriteSession};
 use crate::cluster::api::spec::MultiNodeSupport;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
@@ -36,6 +36,10 @@ impl Damage {
 }
 
 impl WriteSession {
+    fn is_open_for(&self, pod: PodId) -> bool {
+        self.pod == pod && self.end.is_none()
+    }
+
     pub(crate) fn overlaps(&self, other: &WriteSession) -> bool {
         self.end.is_none_or(|end| other.start < end) && other.end.is_none_or(|end| self.start < end)
     }
@@ -96,13 +100,15 @@ impl World {
         }
     }
 
-    /// Records that a pod's process starts writing to its volumes.
+    /// Records that a pod's process starts writing to its volumes, unless it already does.
     pub(crate) fn begin_writing(&mut self, id: PodId, log: &mut EventLog) {
         let Some(node) = self.pods[id.index()].node_id() else {
             return;
         };
         for volume_id in self.pods[id.index()].volumes.clone().unwrap_or_default() {
-            if !self.can_write(id, volume_id) {
+            let mut sessions = self.volumes[volume_id.index()].writes.iter();
+            let is_writing = sessions.any(|session| session.is_open_for(id));
+            if is_writing || !self.can_write(id, volume_id) {
                 continue;
             }
             let session = self.new_write_session(id, node, volume_id);
@@ -121,6 +127,27 @@ impl World {
                     .with_other_pod(Some(other.pod));
                 self.record_event(log, Actor::Environment, EventKind::ConcurrentWriters, refs);
             }
+        }
+    }
+
+    /// Starts and ends the write sessions of a pod, so that it writes to all but these PVCs.
+    pub(crate) fn set_unwritten_claims(&mut self, id: PodId, claims: &[Name], log: &mut EventLog) {
+        let now = self.now;
+        self.pods[id.index()].unwritten_claims = claims.to_vec();
+        for volume in self.pods[id.index()].volumes.clone().unwrap_or_default() {
+            if self.can_write(id, volume) {
+                continue;
+            }
+            self.update_writes(volume, |writes| {
+                // A session that began at this instant was only assumed, and has written nothing.
+                writes.retain(|session| !session.is_open_for(id) || session.start < now);
+                for session in writes.iter_mut().filter(|session| session.is_open_for(id)) {
+                    session.end = Some(now);
+                }
+            });
+        }
+        if self.pods[id.index()].process_running {
+            self.begin_writing(id, log);
         }
     }
 
@@ -154,9 +181,13 @@ impl World {
 
     /// Returns `true` if a container of the pod can write to the volume.
     pub(crate) fn can_write(&self, pod: PodId, volume: VolumeId) -> bool {
-        let spec = &self.pods[pod.index()].spec;
+        let Pod {
+            spec,
+            unwritten_claims,
+            ..
+        } = &self.pods[pod.index()];
         !self.is_read_only(pod, volume)
-            && !self.is_bound_to_any(volume, &spec.namespace, &spec.read_only_mounts)
+            && !self.is_bound_to_any(volume, &spec.namespace, unwritten_claims)
     }
 
     /// Returns `true` if the volume is bound to a PVC that has one of these names.
