@@ -129,6 +129,7 @@ pub(super) fn class(object: &Object) -> StorageClass {
         allow_volume_expansion: object["allowVolumeExpansion"] == true,
         is_default: object.is_default_class(),
         allowed_topologies: allowed_topologies(object),
+        read_only: is_read_only(object),
     }
 }
 

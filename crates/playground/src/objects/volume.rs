@@ -93,7 +93,8 @@ pub(crate) fn mount_options(spec: &Value) -> impl Iterator<Item = &str> {
     entries.flat_map(|entry| entry.text("").split(','))
 }
 
-/// Returns whether the spec of a PV, or a volume of a pod, has every node mount it read-only.
+/// Returns whether every node mounts a volume read-only. `spec` is the spec of a PV, a volume of a
+/// pod, or the StorageClass from which a PV will be provisioned.
 pub(crate) fn is_read_only(spec: &Value) -> bool {
     mount_options(spec).any(|option| option == "ro")
         || spec.at("/nfs/readOnly") == true

@@ -53,6 +53,27 @@ enum Access {
     ReadOnlyOption,
 }
 
+impl Table {
+    fn load() -> Table {
+        let mut documents = parse_like_kubectl(include_str!("losses.yaml"))
+            .unwrap_or_else(|error| panic!("{error}"));
+        serde_json::from_value(documents.remove(0).value).expect("it is a table")
+    }
+
+    fn accident(&self, name: &str) -> &Accident {
+        let mut accidents = self.accidents.iter();
+        accidents
+            .find(|accident| accident.name == name)
+            .expect(name)
+    }
+
+    /// Returns the first row that has this StorageClass.
+    fn volume_of_class(&self, class: &str) -> &Volume {
+        let mut volumes = self.volumes.iter();
+        volumes.find(|volume| volume.class == class).expect(class)
+    }
+}
+
 impl Volume {
     fn spec(&self) -> Value {
         let mode = if self.raw { "Block" } else { "Filesystem" };
@@ -159,6 +180,13 @@ impl Volume {
     }
 }
 
+/// Runs a line that must succeed.
+fn run(session: &mut Session, line: &str) {
+    session.push(Input::Run(line.into()));
+    let output = &session.entries().last().expect("an entry").output;
+    assert_eq!(output.status, Status::Success, "{line}: {}", output.text);
+}
+
 /// Returns the word for the last loss that is announced during an accident.
 fn loss_after(mut session: Session, accident: &Accident) -> &'static str {
     let mut word = "-";
@@ -168,9 +196,7 @@ fn loss_after(mut session: Session, accident: &Accident) -> &'static str {
         .map(String::as_str)
         .chain(["sleep 60"])
     {
-        session.push(Input::Run(line.into()));
-        let output = &session.entries().last().expect("an entry").output;
-        assert_eq!(output.status, Status::Success, "{line}: {}", output.text);
+        run(&mut session, line);
         if let Some(message) = &session.progress().loss {
             let known = LOSSES.iter().find(|(_, part)| message.contains(part));
             word = known.expect(message).0;
@@ -180,10 +206,7 @@ fn loss_after(mut session: Session, accident: &Accident) -> &'static str {
 }
 
 fn check(access: Access) {
-    let mut documents =
-        parse_like_kubectl(include_str!("losses.yaml")).unwrap_or_else(|error| panic!("{error}"));
-    let table: Table = serde_json::from_value(documents.remove(0).value).expect("it is a table");
-
+    let table = Table::load();
     let mut differences = String::new();
     for volume in table.volumes.iter().filter(|volume| volume.allows(access)) {
         let start = volume.start(access);
@@ -222,6 +245,36 @@ fn pods_with_read_only_volume_mounts() {
 #[test]
 fn a_pv_with_the_mount_option_ro() {
     check(Access::ReadOnlyOption);
+}
+
+#[test]
+fn a_storage_class_with_the_mount_option_ro() {
+    let table = Table::load();
+    let mut session = table.volume_of_class("disk").start(Access::Writable);
+    let class = "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: ro}, \
+        provisioner: disk.csi.example, volumeBindingMode: WaitForFirstConsumer, mountOptions: [ro]}";
+    let clone = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: copy}, spec: {\
+        storageClassName: ro, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, \
+        dataSource: {kind: PersistentVolumeClaim, name: pages}}}";
+    for manifest in [class, clone] {
+        run(
+            &mut session,
+            &format!("echo '{manifest}' | kubectl create -f -"),
+        );
+    }
+    // The clone becomes the only copy of the file.
+    run(&mut session, "kubectl delete deployment site");
+    run(
+        &mut session,
+        "sed s/pages/copy/ site.yaml | kubectl create -f -",
+    );
+    run(&mut session, "kubectl delete pvc pages");
+    run(
+        &mut session,
+        "kubectl exec deploy/site -- cat /data/index.html",
+    );
+
+    assert_eq!(loss_after(session, table.accident("partition")), "-");
 }
 
 #[test]

@@ -10,7 +10,7 @@ use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::observed::{Claim, ClusterSnapshot, Volume};
 use tsunagu_model::cluster::{StorageClass, VolumePhase, World, ZONE};
 use tsunagu_model::names::Name;
-use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 use tsunagu_parser::observed::{
     self, Kind, NO_PROVISIONER, Observation, ObservedState, VolumeStatus, non_empty, text,
 };
@@ -254,13 +254,9 @@ pub(super) fn convert_class(class: &observed::StorageClass) -> Option<StorageCla
 /// Returns a StorageClass with the settings that managed clusters give their default one.
 fn stand_in_class(name: Name, driver: Name) -> StorageClass {
     StorageClass {
-        name,
-        driver,
         binding_mode: VolumeBindingMode::WaitForFirstConsumer,
-        reclaim_policy: ReclaimPolicy::Delete,
         allow_volume_expansion: true,
-        is_default: false,
-        allowed_topologies: Vec::new(),
+        ..StorageClass::new(name, driver)
     }
 }
 

@@ -229,6 +229,7 @@ pub fn class(class: &observed::StorageClass) -> Option<StorageClass> {
         allowed_topologies: topology
             .flat_map(|(key, values)| values.iter().map(|value| Label::new(key, value)))
             .collect(),
+        read_only: false,
     })
 }
 

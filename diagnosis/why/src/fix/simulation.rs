@@ -14,7 +14,7 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
+use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_parser::unnamed::Unnamed;
 
 /// How long the simulation continues after a fix. The longest sequence of controller actions, an
@@ -561,13 +561,5 @@ pub(super) fn satisfying_label(requirement: &Requirement) -> Label {
 /// Returns a StorageClass whose volumes are provisioned immediately and are accessible from every
 /// node.
 pub(super) fn working_class(class: Name) -> Option<StorageClass> {
-    Some(StorageClass {
-        name: class,
-        driver: name(Unnamed::Driver.name())?,
-        binding_mode: VolumeBindingMode::Immediate,
-        reclaim_policy: ReclaimPolicy::Delete,
-        allow_volume_expansion: false,
-        is_default: false,
-        allowed_topologies: Vec::new(),
-    })
+    Some(StorageClass::new(class, name(Unnamed::Driver.name())?))
 }

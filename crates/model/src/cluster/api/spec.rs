@@ -217,6 +217,8 @@ pub struct StorageClass {
     pub is_default: bool,
     /// `allowedTopologies`, as the allowed values of one key. An empty list allows all.
     pub allowed_topologies: Vec<Label>,
+    /// Whether `mountOptions` has `ro`, which makes provisioned PVs [read-only](VolumeSpec::read_only).
+    pub read_only: bool,
 }
 
 impl StorageClass {
@@ -231,6 +233,7 @@ impl StorageClass {
             allow_volume_expansion: false,
             is_default: false,
             allowed_topologies: Vec::new(),
+            read_only: false,
         }
     }
 }
@@ -311,7 +314,7 @@ pub struct VolumeSpec {
     pub labels: Vec<Label>,
     /// `persistentVolumeReclaimPolicy`
     pub reclaim_policy: ReclaimPolicy,
-    /// `spec.csi.readOnly`: no pod may write.
+    /// Whether no pod may write, as with `spec.csi.readOnly` or the mount option `ro`.
     pub read_only: bool,
 }
 

@@ -204,6 +204,7 @@ impl StorageClass {
             allow_volume_expansion: self.allow_volume_expansion,
             is_default: self.default,
             allowed_topologies: labels(&self.allowed_topologies),
+            read_only: false,
         }
     }
 }

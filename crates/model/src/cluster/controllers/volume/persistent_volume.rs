@@ -462,6 +462,7 @@ impl World {
             attributes_class: claim.spec.attributes_class.clone(),
             node_affinity: terms_for_any_label(topologies),
             reclaim_policy: class.reclaim_policy,
+            read_only: class.read_only,
             ..VolumeSpec::new(name, class.driver.clone(), claim.spec.size.clone())
         };
 
