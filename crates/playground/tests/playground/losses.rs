@@ -298,6 +298,12 @@ fn only_a_container_that_has_started_is_a_writer() {
 
     let cannot_start = json!({"securityContext": {"runAsNonRoot": true}});
     assert_eq!(loss_with(Access::Writable, cannot_start), "-");
+    let cannot_mount = json!({"containers": [{
+        "name": "main",
+        "image": "nginx",
+        "volumeMounts": [{"name": "data", "mountPath": "/etc/passwd"}],
+    }]});
+    assert_eq!(loss_with(Access::Writable, cannot_mount), "-");
     let init_writer = json!({"initContainers": [{
         "name": "init",
         "image": "busybox",

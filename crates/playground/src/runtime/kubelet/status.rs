@@ -9,6 +9,7 @@
 
 use super::{PodSandbox, PodSync};
 use crate::json::{JsonExt, non_empty};
+use crate::objects::container::mount_path;
 use crate::objects::{ContainerExt, PodSpecExt, ResourceExt, meta, pod};
 use crate::runtime::container::{Container, State};
 use crate::runtime::network::{node_address, pod_address};
@@ -73,16 +74,15 @@ impl PodSync<'_> {
         if self.pod.containers_ready != are_ready {
             commands.push(Command::SetContainersReady(self.id, are_ready));
         }
-        if self.pod.process_running && self.pod.is_active() {
-            let unwritten = self.object.claims_where(|volume| !self.can_write(volume));
-            if self.pod.unwritten_claims != unwritten {
-                commands.push(Command::SetUnwrittenClaims(self.id, unwritten));
-            }
+        if !self.pod.process_running || !self.pod.is_active() {
+            return commands;
         }
-        if self.pod.process_running
-            && self.pod.is_active()
-            && let Some(succeeded) = self.outcome()
-        {
+
+        let unwritten = self.object.claims_where(|volume| !self.can_write(volume));
+        if self.pod.unwritten_claims != unwritten {
+            commands.push(Command::SetUnwrittenClaims(self.id, unwritten));
+        }
+        if let Some(succeeded) = self.outcome() {
             let pod = self.id;
             commands.push(Command::FinishPod { pod, succeeded });
         }
@@ -95,9 +95,12 @@ impl PodSync<'_> {
         let specs = self.object.spec().all_containers();
         specs
             .zip(self.containers())
-            .filter(|(_, container)| container.has_started() && container.exit_code().is_none())
-            .flat_map(|(spec, _)| spec.volume_uses())
-            .any(|mount| mount["name"] == volume["name"] && mount["readOnly"] != true)
+            .filter(|(_, container)| container.exit_code().is_none())
+            .any(|(spec, container)| {
+                spec.volume_uses()
+                    .filter(|volume_use| volume_use["name"] == volume["name"])
+                    .any(|volume_use| container.has_writable_mount(mount_path(volume_use)))
+            })
     }
 
     /// Returns whether the pod has succeeded, once none of its containers will run again.
