@@ -368,12 +368,7 @@ impl Source<'_> {
             let (from, message) = match rule {
                 // Only a finalizer delays such a PV, and no provisioner tries to delete its volume.
                 _ if volume.spec.reclaim_policy == ReclaimPolicy::Retain => return,
-                Rule::NoDeleter => (
-                    BINDER,
-                    format!(
-                        "error getting deleter volume plugin for volume \"{name}\": no deletable volume plugin matched"
-                    ),
-                ),
+                Rule::NoDeleter => (BINDER, no_deleter_message(name, true)),
                 _ => (
                     volume.spec.driver.as_str(),
                     format!("persistentvolume {name} is still attached to node {node}"),
@@ -397,6 +392,20 @@ pub fn multi_attach_message(world: &World, event: &Event) -> String {
         format!("Volume is already used by pod(s) {}", users.join(", "))
     };
     format!("Multi-Attach error for volume \"{volume}\" {detail}")
+}
+
+/// Returns the message of the `VolumeFailedDelete` warning for a PV whose volume no in-tree plugin
+/// can delete. `has_plugin` is whether the PV controller has a plugin for that kind of volume.
+///
+/// Source: `findDeletablePlugin` in `pkg/controller/volume/persistentvolume`.
+#[must_use]
+pub fn no_deleter_message(volume: &str, has_plugin: bool) -> String {
+    let cause = if has_plugin {
+        "no deletable volume plugin matched"
+    } else {
+        "no volume plugin matched"
+    };
+    format!("error getting deleter volume plugin for volume \"{volume}\": {cause}")
 }
 
 fn add_external_provisioning_event(driver: &str, recorder: &mut Recorder<'_>) {

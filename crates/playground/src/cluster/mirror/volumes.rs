@@ -9,6 +9,7 @@ use crate::store::{DeleteOptions, Kind, Notice, Object};
 use serde_json::{Value, json};
 use tsunagu_model::cluster::{Event, Volume, VolumeId};
 use tsunagu_model::time::Millis;
+use tsunagu_printer::no_deleter_message;
 use tsunagu_printer::yaml::timestamp;
 
 pub(super) fn changed<'a>(step: &ModelStep<'a>) -> impl Iterator<Item = (VolumeId, &'a Volume)> {
@@ -125,15 +126,8 @@ fn deletion_error(volume: &Object) -> Option<String> {
             "host_path deleter only supports /tmp/.+ but received provided {path}"
         ));
     }
-    let cause = if volume.spec()["nfs"].is_object() {
-        "no deletable volume plugin matched"
-    } else {
-        "no volume plugin matched"
-    };
-    let name = &volume.key.name;
-    Some(format!(
-        "error getting deleter volume plugin for volume \"{name}\": {cause}"
-    ))
+    let has_plugin = volume.spec()["nfs"].is_object();
+    Some(no_deleter_message(&volume.key.name, has_plugin))
 }
 
 /// Returns whether a PV has the complete reference to a PVC, as the controller writes it.
