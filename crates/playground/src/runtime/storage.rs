@@ -291,31 +291,29 @@ impl Runtime {
     }
 }
 
-/// Snapshots, each of which is a copy of a disk.
+/// Snapshots. Each is a disk, whose capacity is the size that a volume needs to restore it.
 impl Runtime {
-    /// Copies the disk of a PV, or else its directory. Does nothing if the PV has neither.
+    /// Copies the disk of a PV, or archives its files if it has no disk with a size of its own. Does
+    /// nothing if its storage is gone.
     pub(crate) fn take_snapshot(&mut self, world: &World, volume: VolumeId, handle: &str) {
-        let archive = || {
-            let root = self
-                .contents(world, volume)
-                .filter(|_| !self.is_destroyed(volume))?;
-            Some(Disk::new(handle, NFS, EXPORT_BYTES, root.clone()))
+        let has_size = world.driver_of(volume).is_some_and(enforces_size);
+        let copy = match self.own_disk(volume) {
+            Some(disk) if has_size => Some(disk.clone()),
+            _ => self.archive(world, volume, handle),
         };
-        if let Some(disk) = self.own_disk(volume).cloned().or_else(archive) {
-            self.disks.insert(snapshot_disk(handle), disk);
+        if let Some(copy) = copy {
+            self.disks.insert(snapshot_disk(handle), copy);
         }
     }
 
-    /// Returns the bytes that a volume needs to restore a snapshot. That is the size of the original
-    /// disk or, for an export without a quota, that of the driver's archive of its files.
-    pub(crate) fn restore_size(&self, handle: &str) -> Option<u64> {
-        let disk = self.snapshot(handle)?;
-        let is_export = disk.format == NFS && disk.capacity == EXPORT_BYTES;
-        Some(if is_export {
-            disk.used("/")
-        } else {
-            disk.capacity
-        })
+    /// Returns a disk that has the files of a PV, and is just large enough for them.
+    fn archive(&self, world: &World, volume: VolumeId, name: &str) -> Option<Disk> {
+        let root = self
+            .contents(world, volume)
+            .filter(|_| !self.is_destroyed(volume))?;
+        let mut archive = Disk::new(name, NFS, 0, root.clone());
+        archive.capacity = archive.used("/");
+        Some(archive)
     }
 
     pub(crate) fn snapshot(&self, handle: &str) -> Option<&Disk> {
@@ -455,7 +453,7 @@ struct NewDisk<'a> {
 impl NewDisk<'_> {
     fn create(&self, id: VolumeId, contents: Option<Inode>) -> Disk {
         let is_empty = contents.is_none();
-        let mut disk = if self.driver.attach_required || self.driver.topology_key.is_some() {
+        let mut disk = if provides_devices(self.driver) {
             self.device(id, contents)
         } else {
             self.share(contents)
@@ -476,8 +474,11 @@ impl NewDisk<'_> {
 
     fn share(&self, contents: Option<Inode>) -> Disk {
         let driver = self.driver.name.as_str();
-        let has_quota = !driver.contains("nfs") && !driver.starts_with("efs");
-        let capacity = if has_quota { self.size } else { EXPORT_BYTES };
+        let capacity = if enforces_size(self.driver) {
+            self.size
+        } else {
+            EXPORT_BYTES
+        };
 
         // Filestore names its server, and lets only root write.
         let attributes = self.object.at(volume::CSI_ATTRIBUTES);
@@ -503,6 +504,18 @@ impl NewDisk<'_> {
     fn is_xfs(&self) -> bool {
         csi_source(self.object.spec()).is_some_and(|csi| csi["fsType"] == "xfs")
     }
+}
+
+/// Returns whether the volumes of a driver are devices on a node, and not shares of a file server.
+fn provides_devices(driver: &CsiDriver) -> bool {
+    driver.attach_required || driver.topology_key.is_some()
+}
+
+/// Returns whether a volume of this driver is full at the capacity of its PV. The shares of an NFS
+/// server and of EFS have no quota.
+fn enforces_size(driver: &CsiDriver) -> bool {
+    let name = driver.name.as_str();
+    provides_devices(driver) || !(name.contains("nfs") || name.starts_with("efs"))
 }
 
 fn snapshot_disk(handle: &str) -> Rc<str> {
