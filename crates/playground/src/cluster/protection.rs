@@ -21,6 +21,8 @@ pub(super) const VOLUME_PROTECTION: &str = "kubernetes.io/pv-protection";
 const EXTERNAL_DELETION: &str = "external-provisioner.volume.kubernetes.io/finalizer";
 /// Does the same for a provisioner that is built into Kubernetes.
 const IN_TREE_DELETION: &str = "kubernetes.io/pv-controller";
+/// The start of the external-attacher's finalizer, which ends with the name of its driver.
+const ATTACHER_PREFIX: &str = "external-attacher/";
 
 pub(super) fn sync(cluster: &mut Cluster) {
     for (kind, finalizer) in [
@@ -36,9 +38,8 @@ pub(super) fn sync(cluster: &mut Cluster) {
     for claim in cluster.store.select(Kind::CLAIM, Object::is_terminating) {
         hold_if_needed(cluster, &claim);
     }
-    for volume in cluster.store.active(Kind::VOLUME) {
-        add_driver_finalizers(cluster, &volume);
-    }
+    add_provisioner_finalizers(cluster);
+    add_attacher_finalizers(cluster);
     let has_others = |volume: &Object| volume.finalizers().iter().any(|it| it != VOLUME_PROTECTION);
     for volume in cluster.store.select(Kind::VOLUME, has_others) {
         // Kubernetes removes pv-protection as soon as the PV is unbound. The mirror does so only
@@ -53,19 +54,33 @@ pub(super) fn sync(cluster: &mut Cluster) {
     }
 }
 
-/// Adds the finalizers with which the sidecars of a CSI driver keep a PV: the provisioner's if it
-/// will have to delete the volume, and the attacher's once the volume has been attached.
-fn add_driver_finalizers(cluster: &mut Cluster, volume: &Object) {
-    let Some(driver) = running_driver(cluster, volume) else {
-        return;
+/// Adds the finalizer of the external-provisioner to each PV whose volume it will have to delete.
+fn add_provisioner_finalizers(cluster: &mut Cluster) {
+    let needs_it = |volume: &Object| {
+        !volume.has_finalizer(EXTERNAL_DELETION)
+            && !volume.is_terminating()
+            && volume.reclaim_policy() == "Delete"
+            && volume.phase() == "Bound"
+            && running_driver(cluster, volume).is_some()
     };
-    if volume.reclaim_policy() == "Delete" && volume.phase() == "Bound" {
+    for volume in cluster.store.select(Kind::VOLUME, needs_it) {
         cluster.store.add_finalizer(&volume.key, EXTERNAL_DELETION);
     }
-    if has_attachment(&cluster.store, volume) {
-        cluster
-            .store
-            .add_finalizer(&volume.key, &attacher_finalizer(&driver));
+}
+
+/// Adds the finalizer of the external-attacher to each PV that a VolumeAttachment names.
+fn add_attacher_finalizers(cluster: &mut Cluster) {
+    let needs_it = |volume: &Object| {
+        let mut finalizers = volume.finalizers().iter();
+        !finalizers.any(|finalizer| finalizer.text("").starts_with(ATTACHER_PREFIX))
+            && !volume.is_terminating()
+            && has_attachment(&cluster.store, volume)
+    };
+    for volume in cluster.store.select(Kind::VOLUME, needs_it) {
+        if let Some(driver) = running_driver(cluster, &volume) {
+            let finalizer = attacher_finalizer(&driver);
+            cluster.store.add_finalizer(&volume.key, &finalizer);
+        }
     }
 }
 
@@ -83,7 +98,7 @@ fn has_attachment(store: &Store, volume: &Object) -> bool {
 
 /// Returns the finalizer with which the external-attacher of a driver keeps an object.
 pub(super) fn attacher_finalizer(driver: &str) -> String {
-    format!("external-attacher/{}", driver.replace('.', "-"))
+    format!("{ATTACHER_PREFIX}{}", driver.replace('.', "-"))
 }
 
 /// Returns whether a pod keeps a PVC from being removed. Once shut down, it lets its own ones go.
