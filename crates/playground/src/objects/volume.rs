@@ -96,7 +96,9 @@ pub(crate) fn mount_options(spec: &Value) -> impl Iterator<Item = &str> {
 /// Returns whether every node mounts a volume read-only. `spec` is the spec of a PV, a volume of a
 /// pod, or the StorageClass from which a PV will be provisioned.
 pub(crate) fn is_read_only(spec: &Value) -> bool {
-    mount_options(spec).any(|option| option == "ro")
+    // Mount options do not apply to a raw block device.
+    let has_file_system = spec["volumeMode"] != "Block";
+    (has_file_system && mount_options(spec).any(|option| option == "ro"))
         || spec.at("/nfs/readOnly") == true
         || csi_source(spec).is_some_and(|csi| csi["readOnly"] == true)
 }

@@ -175,8 +175,13 @@ impl Volume {
         match access {
             Access::Writable | Access::ReadOnlyClaim => true,
             Access::ReadOnlyMount => !self.raw,
-            Access::ReadOnlyOption => !self.raw && !is_host_path,
+            Access::ReadOnlyOption => !is_host_path,
         }
+    }
+
+    /// A raw device is not mounted, so it ignores its mount options.
+    fn is_writable(&self, access: Access) -> bool {
+        access == Access::Writable || (self.raw && access == Access::ReadOnlyOption)
     }
 }
 
@@ -214,7 +219,7 @@ fn check(access: Access) {
         assert_eq!(words.len(), table.accidents.len(), "{volume:?}");
         for (accident, word) in table.accidents.iter().zip(words) {
             let expected = match word {
-                "writers" | "detached" if access != Access::Writable => "-",
+                "writers" | "detached" if !volume.is_writable(access) => "-",
                 _ => word,
             };
             let actual = loss_after(start.clone(), accident);

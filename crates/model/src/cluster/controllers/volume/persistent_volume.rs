@@ -462,7 +462,8 @@ impl World {
             attributes_class: claim.spec.attributes_class.clone(),
             node_affinity: terms_for_any_label(topologies),
             reclaim_policy: class.reclaim_policy,
-            read_only: class.read_only,
+            // Mount options do not apply to a raw block device.
+            read_only: class.read_only && !claim.spec.block,
             ..VolumeSpec::new(name, class.driver.clone(), claim.spec.size.clone())
         };
 
