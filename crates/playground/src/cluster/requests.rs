@@ -154,7 +154,7 @@ impl Cluster {
                 let class = convert::class(new);
                 vec![
                     Command::SetAllowVolumeExpansion(id, class.allow_volume_expansion),
-                    Command::SetDefaultClass(id, class.is_default),
+                    Command::UpdateStorageClass(id, class.into()),
                 ]
             }
             Some(ModelId::Volume(id)) => volumes::commands_for_update(&self.store, id, old, new)?,

@@ -35,8 +35,8 @@ pub enum Command {
     ResizeClaimTemplate(WorkloadId, Quantity),
     /// Sets `allowVolumeExpansion` on a StorageClass.
     SetAllowVolumeExpansion(ClassId, bool),
-    /// Sets the `is-default-class` annotation of a StorageClass.
-    SetDefaultClass(ClassId, bool),
+    /// Changes `is_default` and `read_only` of a StorageClass. Its existing PVs stay as they are.
+    UpdateStorageClass(ClassId, Box<StorageClass>),
     /// Creates a StorageClass.
     CreateStorageClass(StorageClass),
     /// Deletes a StorageClass. The StorageClasses after it get lower IDs.

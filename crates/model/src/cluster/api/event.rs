@@ -139,10 +139,8 @@ pub enum EventKind {
     StorageClassCreated,
     /// A StorageClass was deleted.
     StorageClassDeleted,
-    /// The labels or the spec of a node, pod, PVC or PV were changed.
+    /// The labels or the spec of a node, pod, PVC, PV or StorageClass were changed.
     Updated,
-    /// A StorageClass was marked as a default, or no longer is.
-    DefaultClassChanged,
     /// A PV was created.
     VolumeCreated,
     /// A pod was created.

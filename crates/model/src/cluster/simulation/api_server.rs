@@ -39,7 +39,7 @@ impl World {
             Command::SetAllowVolumeExpansion(id, allow) => {
                 self.set_allow_volume_expansion(*id, *allow, log)
             }
-            Command::SetDefaultClass(id, value) => self.set_default_class(*id, *value, log),
+            Command::UpdateStorageClass(id, class) => self.update_class(*id, class, log),
             Command::CreateStorageClass(class) => self.create_storage_class(class, log),
             Command::DeleteStorageClass(id) => self.delete_storage_class(*id, log),
             Command::CreateVolume(spec) => self.create_volume(spec, log),

@@ -65,19 +65,19 @@ impl World {
         Ok(())
     }
 
-    pub(crate) fn set_default_class(
+    pub(crate) fn update_class(
         &mut self,
         id: ClassId,
-        is_default: bool,
+        new: &StorageClass,
         log: &mut EventLog,
     ) -> ApiResult {
         let Some(class) = self.classes.get_mut(id.index()) else {
             return reject(Rule::StorageClassNotFound, ObjectRefs::default());
         };
-        class.is_default = is_default;
+        class.is_default = new.is_default;
+        class.read_only = new.read_only;
         let refs = ObjectRefs::default().with_name(&class.name);
-        self.record_event(log, Actor::User, EventKind::DefaultClassChanged, refs);
-        Ok(())
+        self.record_update(log, refs)
     }
 
     pub(crate) fn create_volume(&mut self, spec: &VolumeSpec, log: &mut EventLog) -> ApiResult {
