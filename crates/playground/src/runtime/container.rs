@@ -23,7 +23,7 @@ use std::rc::Rc;
 use tsunagu_databases::Server;
 use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml::timestamp;
-use tsunagu_shell::{Disk, Environment, Mount, normalize};
+use tsunagu_shell::{Disk, Environment, Mount};
 
 /// The exit code of a container that the runtime could not start.
 pub(super) const START_ERROR: u8 = 128;
@@ -57,7 +57,8 @@ pub(crate) struct Container {
     pub(super) environment: Environment,
     /// Its own file system before it ran, which tells what it has written since.
     pub(super) initial_disk: Option<Disk>,
-    /// Its root first, and without the mounts that propagate from its node.
+    /// Its root first, and without the mounts that propagate from its node. There are none if its
+    /// last start failed, or if its node has lost power since.
     pub(super) mounts: Vec<Mount>,
     /// The volumes through which mounts propagate.
     pub(super) bindings: Vec<Binding>,
@@ -125,14 +126,6 @@ impl Container {
     /// Returns whether it has ever been started.
     pub(crate) fn has_started(&self) -> bool {
         !self.command.is_empty()
-    }
-
-    /// Returns whether it was last started with a writable mount at this path. A container has no
-    /// mounts before its first start, or if the runtime has failed to make them.
-    pub(super) fn has_writable_mount(&self, path: &str) -> bool {
-        let target = normalize(path);
-        let mut mounts = self.mounts.iter();
-        mounts.any(|mount| mount.target == target && !mount.is_read_only)
     }
 
     /// Returns its exit code, unless it is running or will run.

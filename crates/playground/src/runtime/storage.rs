@@ -140,6 +140,12 @@ impl Runtime {
         self.root(&replicas.find(|replica| replica.node == Some(node))?)
     }
 
+    /// Returns whether the disk with this name has the files of a PV.
+    pub(super) fn is_on_disk(&self, world: &World, id: VolumeId, disk: &str) -> bool {
+        let replicas = self.replicas(world, id);
+        replicas.iter().any(|replica| *replica.disk == *disk)
+    }
+
     fn root(&self, replica: &Replica) -> Option<&Inode> {
         self.disks.get(&replica.disk)?.get(&replica.path)
     }

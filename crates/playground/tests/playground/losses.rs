@@ -303,12 +303,20 @@ fn only_a_container_that_has_started_is_a_writer() {
 
     let cannot_start = json!({"securityContext": {"runAsNonRoot": true}});
     assert_eq!(loss_with(Access::Writable, cannot_start), "-");
-    let cannot_mount = json!({"containers": [{
-        "name": "main",
-        "image": "nginx",
-        "volumeMounts": [{"name": "data", "mountPath": "/etc/passwd"}],
-    }]});
-    assert_eq!(loss_with(Access::Writable, cannot_mount), "-");
+    let loss_with_container = |command: &str, path: &str| {
+        let main = json!({
+            "name": "main",
+            "image": "nginx",
+            "command": [command],
+            "volumeMounts": [{"name": "data", "mountPath": path}],
+        });
+        loss_with(Access::Writable, json!({"containers": [main]}))
+    };
+    assert_eq!(loss_with_container("nginx", "/data"), "writers");
+    // runc can neither execute this command, nor mount a directory on a file.
+    assert_eq!(loss_with_container("sleep 100", "/data"), "-");
+    assert_eq!(loss_with_container("nginx", "/etc/passwd"), "-");
+
     let init_writer = json!({"initContainers": [{
         "name": "init",
         "image": "busybox",
@@ -316,4 +324,22 @@ fn only_a_container_that_has_started_is_a_writer() {
         "volumeMounts": [{"name": "data", "mountPath": "/data"}],
     }]});
     assert_eq!(loss_with(Access::ReadOnlyMount, init_writer), "writers");
+}
+
+#[test]
+fn a_container_that_has_not_started_since_a_reboot_is_no_writer() {
+    let table = Table::load();
+    let mut session = table.volume_of_class("disk").start(Access::Writable);
+    for line in [
+        "kubectl create secret generic login --from-literal=USER=a",
+        "kubectl delete deployment site",
+        r#"sed 's/"image"/"envFrom":[{"secretRef":{"name":"login"}}],&/' site.yaml | kubectl create -f -"#,
+        "kubectl exec deploy/site -- touch /data/index.html",
+        "kubectl delete secret login",
+        "sim power-off node-a; sim power-on node-a; sleep 90",
+        "kubectl get pods | grep CreateContainerConfigError",
+    ] {
+        run(&mut session, line);
+    }
+    assert_eq!(loss_after(session, table.accident("partition")), "-");
 }

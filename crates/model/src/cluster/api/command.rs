@@ -71,9 +71,9 @@ pub enum Command {
     },
     /// Sets [`Pod::containers_ready`](super::object::Pod::containers_ready).
     SetContainersReady(PodId, bool),
-    /// Reports the PVCs of a running pod that none of its containers can write to, for example
+    /// Reports the PVs of a running pod that none of its containers can write to, for example
     /// because their `volumeMounts` set `readOnly`. Until then, the pod counts as writing to all.
-    SetUnwrittenClaims(PodId, Vec<Name>),
+    SetUnwrittenVolumes(PodId, Vec<VolumeId>),
     /// Replaces the labels of a pod. Its owner keeps it.
     SetPodLabels(PodId, Vec<Label>),
     /// Creates a pod.
@@ -270,7 +270,7 @@ impl Command {
             | Command::Repair(_)
             | Command::FinishPod { .. }
             | Command::SetContainersReady(..)
-            | Command::SetUnwrittenClaims(..)
+            | Command::SetUnwrittenVolumes(..)
             | Command::Write { .. }
             | Command::RestartControllers
             | Command::StartApiOutage

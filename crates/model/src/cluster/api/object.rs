@@ -113,8 +113,8 @@ pub struct Pod {
     /// Whether the containers are ready while the process runs. The model does not run them, so
     /// this is true unless a command says otherwise.
     pub containers_ready: bool,
-    /// The PVCs that none of its containers can write to, as last reported by a command.
-    pub unwritten_claims: Vec<Name>,
+    /// The PVs that none of its containers can write to, as last reported by a command.
+    pub unwritten_volumes: Vec<VolumeId>,
     /// When deletion was requested: `deletionTimestamp` minus `deletionGracePeriodSeconds`.
     pub deletion_requested_at: Option<Millis>,
     /// Whether the Pod object has been removed from the API.

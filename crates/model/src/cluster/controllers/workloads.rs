@@ -533,7 +533,7 @@ impl World {
             phase: PodPhase::Pending,
             ready: false,
             containers_ready: true,
-            unwritten_claims: Vec::new(),
+            unwritten_volumes: Vec::new(),
             deletion_requested_at: None,
             removed: false,
             volumes: None,

@@ -62,9 +62,9 @@ impl World {
                 self.set_containers_ready(*pod, *are_ready, log);
                 Ok(())
             }
-            Command::SetUnwrittenClaims(pod, claims) => {
+            Command::SetUnwrittenVolumes(pod, volumes) => {
                 self.require_pod(*pod)?;
-                self.set_unwritten_claims(*pod, claims, log);
+                self.set_unwritten_volumes(*pod, volumes, log);
                 self.record_update(log, ObjectRefs::pod(*pod))
             }
             Command::SetPodLabels(id, labels) => self.set_pod_labels(*id, labels, log),

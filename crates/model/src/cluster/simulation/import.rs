@@ -356,7 +356,7 @@ impl World {
             phase: observed.phase,
             ready: observed.ready,
             containers_ready: true,
-            unwritten_claims: Vec::new(),
+            unwritten_volumes: Vec::new(),
             deletion_requested_at: observed.deletion_requested_at,
             removed: observed.removed,
             volumes: None,

@@ -222,6 +222,7 @@ impl PodSync<'_> {
         self.warn("Failed", format!("Error: {error}"));
         self.container_mut(index).start_error = Some(error);
         self.end_container(index, START_ERROR);
+        self.container_mut(index).mounts.clear();
     }
 
     /// Records the start of a container, and whether its command has met something not simulated.

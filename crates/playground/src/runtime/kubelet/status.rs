@@ -9,12 +9,11 @@
 
 use super::{PodSandbox, PodSync};
 use crate::json::{JsonExt, non_empty};
-use crate::objects::container::mount_path;
-use crate::objects::{ContainerExt, PodSpecExt, ResourceExt, meta, pod};
+use crate::objects::{PodSpecExt, ResourceExt, meta, pod};
 use crate::runtime::container::{Container, State};
 use crate::runtime::network::{node_address, pod_address};
 use serde_json::{Value, json};
-use tsunagu_model::cluster::{Command, Node, PodPhase};
+use tsunagu_model::cluster::{Command, Node, PodPhase, VolumeId};
 use tsunagu_model::time::Millis;
 use tsunagu_printer::unschedulable_message;
 use tsunagu_printer::yaml::{remove_nulls, timestamp};
@@ -62,7 +61,7 @@ impl PodSync<'_> {
         (is_reported && sandbox.pod.is_same_version(&self.object)).then(|| sandbox.summary())
     }
 
-    /// Returns what the model does not know yet: whether the pod is ready, which PVCs it cannot
+    /// Returns what the model does not know yet: whether the pod is ready, which PVs it cannot
     /// write to, and whether it has ended.
     pub(super) fn commands_for_model(&self) -> Vec<Command> {
         let mut commands = Vec::new();
@@ -78,9 +77,9 @@ impl PodSync<'_> {
             return commands;
         }
 
-        let unwritten = self.object.claims_where(|volume| !self.can_write(volume));
-        if self.pod.unwritten_claims != unwritten {
-            commands.push(Command::SetUnwrittenClaims(self.id, unwritten));
+        let unwritten = self.unwritten_volumes();
+        if self.pod.unwritten_volumes != unwritten {
+            commands.push(Command::SetUnwrittenVolumes(self.id, unwritten));
         }
         if let Some(succeeded) = self.outcome() {
             let pod = self.id;
@@ -89,18 +88,19 @@ impl PodSync<'_> {
         commands
     }
 
-    /// Returns whether a container has a writable mount of one of the pod's volumes. A container
+    /// Returns the PVs of the pod that none of its containers has a writable mount of. A container
     /// counts from its first start until it has exited for good, and so also between restarts.
-    fn can_write(&self, volume: &Value) -> bool {
-        let specs = self.object.spec().all_containers();
-        specs
-            .zip(self.containers())
-            .filter(|(_, container)| container.exit_code().is_none())
-            .any(|(spec, container)| {
-                spec.volume_uses()
-                    .filter(|volume_use| volume_use["name"] == volume["name"])
-                    .any(|volume_use| container.has_writable_mount(mount_path(volume_use)))
-            })
+    fn unwritten_volumes(&self) -> Vec<VolumeId> {
+        let can_write = |volume: VolumeId| {
+            self.containers()
+                .iter()
+                .filter(|container| container.exit_code().is_none())
+                .flat_map(|container| &container.mounts)
+                .filter(|mount| !mount.is_read_only)
+                .any(|mount| self.runtime.is_on_disk(self.world, volume, &mount.disk))
+        };
+        let volumes = self.pod.volumes.iter().flatten().copied();
+        volumes.filter(|volume| !can_write(*volume)).collect()
     }
 
     /// Returns whether the pod has succeeded, once none of its containers will run again.

@@ -137,6 +137,7 @@ impl PodSync<'_> {
 
     fn lose_container(&mut self, index: usize) {
         self.end_container(index, LOST);
+        self.container_mut(index).mounts.clear();
         // After a reboot, the init containers run again.
         if self.is_init(index) && self.object.spec().restart_policy() != "Never" {
             self.container_mut(index).state = State::New;

@@ -7,7 +7,7 @@
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{PodId, VolumeId};
-use crate::cluster::api::object::{Pod, Volume, WriteSession};
+use crate::cluster::api::object::{Volume, WriteSession};
 use crate::cluster::api::spec::MultiNodeSupport;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
@@ -130,10 +130,15 @@ impl World {
         }
     }
 
-    /// Starts and ends the write sessions of a pod, so that it writes to all but these PVCs.
-    pub(crate) fn set_unwritten_claims(&mut self, id: PodId, claims: &[Name], log: &mut EventLog) {
+    /// Starts and ends the write sessions of a pod, so that it writes to all but these PVs.
+    pub(crate) fn set_unwritten_volumes(
+        &mut self,
+        id: PodId,
+        volumes: &[VolumeId],
+        log: &mut EventLog,
+    ) {
         let now = self.now;
-        self.pods[id.index()].unwritten_claims = claims.to_vec();
+        self.pods[id.index()].unwritten_volumes = volumes.to_vec();
         for volume in self.pods[id.index()].volumes.clone().unwrap_or_default() {
             if self.can_write(id, volume) {
                 continue;
@@ -181,13 +186,8 @@ impl World {
 
     /// Returns `true` if a container of the pod can write to the volume.
     pub(crate) fn can_write(&self, pod: PodId, volume: VolumeId) -> bool {
-        let Pod {
-            spec,
-            unwritten_claims,
-            ..
-        } = &self.pods[pod.index()];
-        !self.is_read_only(pod, volume)
-            && !self.is_bound_to_any(volume, &spec.namespace, unwritten_claims)
+        let is_unwritten = self.pods[pod.index()].unwritten_volumes.contains(&volume);
+        !is_unwritten && !self.is_read_only(pod, volume)
     }
 
     /// Returns `true` if the volume is bound to a PVC that has one of these names.
