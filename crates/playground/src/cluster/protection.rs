@@ -21,8 +21,6 @@ pub(super) const VOLUME_PROTECTION: &str = "kubernetes.io/pv-protection";
 const EXTERNAL_DELETION: &str = "external-provisioner.volume.kubernetes.io/finalizer";
 /// Does the same for a provisioner that is built into Kubernetes.
 const IN_TREE_DELETION: &str = "kubernetes.io/pv-controller";
-/// The start of the external-attacher's finalizer, which ends with the name of its driver.
-const ATTACHER_PREFIX: &str = "external-attacher/";
 
 pub(super) fn sync(cluster: &mut Cluster) {
     for (kind, finalizer) in [
@@ -70,13 +68,13 @@ fn add_provisioner_finalizers(cluster: &mut Cluster) {
 
 /// Adds the finalizer of the external-attacher to each PV that a VolumeAttachment names.
 fn add_attacher_finalizers(cluster: &mut Cluster) {
-    let needs_it = |volume: &Object| {
-        let mut finalizers = volume.finalizers().iter();
-        !finalizers.any(|finalizer| finalizer.text("").starts_with(ATTACHER_PREFIX))
-            && !volume.is_terminating()
-            && has_attachment(&cluster.store, volume)
-    };
-    for volume in cluster.store.select(Kind::VOLUME, needs_it) {
+    let attachments = cluster.store.list(Kind::ATTACHMENT);
+    let volumes: Vec<Object> = attachments
+        .filter_map(|attachment| cluster.store.get(&attached_volume(attachment)))
+        .filter(|volume| !volume.is_terminating())
+        .cloned()
+        .collect();
+    for volume in volumes {
         if let Some(driver) = running_driver(cluster, &volume) {
             let finalizer = attacher_finalizer(&driver);
             cluster.store.add_finalizer(&volume.key, &finalizer);
@@ -93,12 +91,17 @@ fn running_driver(cluster: &Cluster, volume: &Object) -> Option<String> {
 fn has_attachment(store: &Store, volume: &Object) -> bool {
     store
         .list(Kind::ATTACHMENT)
-        .any(|attachment| attachment.text("/spec/source/persistentVolumeName") == &*volume.key.name)
+        .any(|attachment| attached_volume(attachment) == volume.key)
+}
+
+/// Returns the key of the PV that a VolumeAttachment names.
+pub(super) fn attached_volume(attachment: &Object) -> Key {
+    Kind::VOLUME.key("", attachment.text("/spec/source/persistentVolumeName"))
 }
 
 /// Returns the finalizer with which the external-attacher of a driver keeps an object.
 pub(super) fn attacher_finalizer(driver: &str) -> String {
-    format!("{ATTACHER_PREFIX}{}", driver.replace('.', "-"))
+    format!("external-attacher/{}", driver.replace('.', "-"))
 }
 
 /// Returns whether a pod keeps a PVC from being removed. Once shut down, it lets its own ones go.
