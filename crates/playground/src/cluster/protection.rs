@@ -8,12 +8,14 @@
 //! `pkg/controller/volume`; `handleProtectionFinalizer` of the external-provisioner, and
 //! `SyncNewOrUpdatedPersistentVolume` of the external-attacher.
 
+use super::adapter::ModelId;
 use super::{Cluster, drivers};
 use crate::json::JsonExt;
 use crate::objects::volume::csi_source;
 use crate::objects::{PodExt, ResourceExt, VolumeExt, meta};
 use crate::store::{FOREGROUND, Key, Kind, ORPHAN, Object, Store};
-use tsunagu_model::cluster::Operation;
+use tsunagu_model::cluster::{Command, Operation};
+use tsunagu_model::volume::ReclaimPolicy;
 
 pub(super) const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
 pub(super) const VOLUME_PROTECTION: &str = "kubernetes.io/pv-protection";
@@ -38,6 +40,12 @@ pub(super) fn sync(cluster: &mut Cluster) {
     }
     add_provisioner_finalizers(cluster);
     add_attacher_finalizers(cluster);
+    for volume in cluster
+        .store
+        .select(Kind::VOLUME, is_ignored_by_provisioner)
+    {
+        retain_in_model(cluster, &volume);
+    }
     let has_others = |volume: &Object| volume.finalizers().iter().any(|it| it != VOLUME_PROTECTION);
     for volume in cluster.store.select(Kind::VOLUME, has_others) {
         // Kubernetes removes pv-protection as soon as the PV is unbound. The mirror does so only
@@ -79,6 +87,27 @@ fn add_attacher_finalizers(cluster: &mut Cluster) {
             let finalizer = attacher_finalizer(&driver);
             cluster.store.add_finalizer(&volume.key, &finalizer);
         }
+    }
+}
+
+/// Returns whether a PV is being deleted without the finalizer of the external-provisioner. No
+/// external provisioner deletes the volume of such a PV, whatever its reclaim policy.
+///
+/// Source: `shouldDelete` in sig-storage-lib-external-provisioner.
+fn is_ignored_by_provisioner(volume: &Object) -> bool {
+    volume.is_terminating()
+        && !volume.has_finalizer(EXTERNAL_DELETION)
+        && !volume.csi_driver().is_some_and(is_in_tree)
+}
+
+/// Keeps the model from deleting the volume of a PV. The stored reclaim policy does not change.
+fn retain_in_model(cluster: &mut Cluster, volume: &Object) {
+    let policy = ReclaimPolicy::Retain;
+    if let Some(ModelId::Volume(id)) = cluster.model.live_id(volume)
+        && let Some(modeled) = cluster.model.volume(id)
+        && modeled.spec.reclaim_policy != policy
+    {
+        cluster.model.notify(&Command::SetReclaimPolicy(id, policy));
     }
 }
 
@@ -150,11 +179,16 @@ pub(super) fn release_from_provisioner(cluster: &mut Cluster, volume: &Object) {
             .remove_finalizer(&volume.key, EXTERNAL_DELETION);
     }
     // The PV controller leaves a disk that has been migrated to its CSI driver.
-    if provisioner.starts_with("kubernetes.io/") && (is_done || driver.is_some()) {
+    if is_in_tree(provisioner) && (is_done || driver.is_some()) {
         cluster
             .store
             .remove_finalizer(&volume.key, IN_TREE_DELETION);
     }
+}
+
+/// Returns whether a provisioner is built into Kubernetes.
+fn is_in_tree(provisioner: &str) -> bool {
+    provisioner.starts_with("kubernetes.io/")
 }
 
 /// Removes the finalizer of a deleted PV's attacher, once no VolumeAttachment names that PV.

@@ -35,6 +35,7 @@ struct Accident {
 struct Volume {
     #[serde(default)]
     class: String,
+    provisioner: Option<String>,
     source: Option<Map<String, Value>>,
     mode: String,
     /// Whether it has `volumeMode: Block`.
@@ -102,6 +103,17 @@ impl Volume {
         )
     }
 
+    /// Returns the command that creates its StorageClass, unless the playground already has that.
+    fn class_command(&self) -> Option<String> {
+        let class = json!({
+            "apiVersion": "storage.k8s.io/v1",
+            "kind": "StorageClass",
+            "metadata": {"name": self.class},
+            "provisioner": self.provisioner.as_ref()?,
+        });
+        Some(format!("echo '{class}' | kubectl create -f -"))
+    }
+
     /// Returns a Deployment whose pod uses the volume at `/data`, preferably on one node.
     fn deployment(&self, name: &str, node: &str, access: Access) -> String {
         let mut container = json!({"name": "main", "image": "nginx"});
@@ -141,11 +153,12 @@ impl Volume {
         } else {
             "/data/index.html"
         };
-        let mut setup = vec![
+        let mut setup = Vec::from_iter(self.class_command());
+        setup.extend([
             "kubectl apply -f volume.yaml -f seed.yaml".to_owned(),
             format!("kubectl exec deploy/seed -- sh -c 'echo hello > {file}'"),
             "kubectl delete deployment seed".to_owned(),
-        ];
+        ]);
         if access == Access::ReadOnlyOption {
             setup.push(
                 "kubectl patch $(kubectl get pv -o name) -p 'spec: {mountOptions: [ro]}'".into(),
@@ -165,7 +178,8 @@ impl Volume {
             .unwrap_or_else(|error| panic!("{self:?}: {error}"))
     }
 
-    /// A raw device has no mounts, and a `hostPath` no mount options.
+    /// A raw device has no mounts, and a `hostPath` no mount options. The playground cannot patch
+    /// the PV of an in-tree provisioner that it does not migrate to CSI.
     fn allows(&self, access: Access) -> bool {
         let is_host_path = self.class == "local-path"
             || self
@@ -175,7 +189,7 @@ impl Volume {
         match access {
             Access::Writable | Access::ReadOnlyClaim => true,
             Access::ReadOnlyMount => !self.raw,
-            Access::ReadOnlyOption => !is_host_path,
+            Access::ReadOnlyOption => !is_host_path && self.provisioner.is_none(),
         }
     }
 
@@ -280,6 +294,27 @@ fn a_storage_class_with_the_mount_option_ro() {
     );
 
     assert_eq!(loss_after(session, table.accident("partition")), "-");
+}
+
+#[test]
+fn a_pv_that_gets_the_policy_delete_while_it_is_being_deleted_keeps_its_disk() {
+    let session = Table::load()
+        .volume_of_class("disk")
+        .start(Access::Writable);
+    let set_policy = |policy: &str| {
+        format!("kubectl patch pv pv-1 -p 'spec: {{persistentVolumeReclaimPolicy: {policy}}}'")
+    };
+    let accident = Accident {
+        name: "too late for the finalizer".into(),
+        lines: vec![
+            set_policy("Retain"),
+            "kubectl delete pv pv-1 --wait=false".into(),
+            set_policy("Delete"),
+            "kubectl delete deployment site; kubectl delete pvc pages".into(),
+            "sleep 60; ! kubectl get pv pv-1".into(),
+        ],
+    };
+    assert_eq!(loss_after(session, &accident), "-");
 }
 
 #[test]
