@@ -368,6 +368,7 @@ impl Source<'_> {
             let (from, message) = match rule {
                 // Only a finalizer delays such a PV, and no provisioner tries to delete its volume.
                 _ if volume.spec.reclaim_policy == ReclaimPolicy::Retain => return,
+                // The model does not know the kind of volume, so this is the message for NFS.
                 Rule::NoDeleter => (BINDER, no_deleter_message(name, true)),
                 _ => (
                     volume.spec.driver.as_str(),

@@ -6,7 +6,7 @@
 //!
 //! Source: Kubernetes v1.34 `pkg/kubelet/volumemanager` and `pkg/volume/csi`.
 
-use super::{Cluster, drivers};
+use super::{Cluster, PV_CONTROLLER, drivers};
 use crate::controllers::foreign_claim;
 use crate::json::JsonExt;
 use crate::objects::{ClaimExt, ClassExt, ResourceExt};
@@ -78,11 +78,7 @@ fn report_delayed_binding(store: &mut Store, pod: &Object) {
         let class = claim.and_then(|claim| store.class_of(claim));
         if class.is_some_and(|class| !class.binds_immediately()) {
             let message = format!("waiting for pod {} to be scheduled", pod.key.name);
-            let notice = Notice::normal(
-                "persistentvolume-controller",
-                "WaitForPodScheduled",
-                message,
-            );
+            let notice = Notice::normal(PV_CONTROLLER, "WaitForPodScheduled", message);
             store.record_once(&key, notice);
         }
     }
