@@ -95,7 +95,7 @@ fn bind(cluster: &mut Cluster, snapshot: &Object) -> Result<Value, SnapshotError
     };
     let imported = content.at("/spec/source/snapshotHandle").as_str();
     let handle = imported.unwrap_or(content.snapshot_handle());
-    let Some(size) = cluster.runtime.snapshot(handle).map(|disk| disk.capacity) else {
+    let Some(size) = cluster.runtime.restore_size(handle) else {
         return Err(SnapshotError::new(
             "SnapshotContentCheckandUpdateFailed",
             format!("Failed to check and update snapshot content: snapshot {handle} not found"),

@@ -297,14 +297,14 @@ impl Runtime {
     }
 }
 
-/// Snapshots. Each is a disk, whose capacity is the size that a volume needs to restore it.
+/// Snapshots, each of which is a copy of a disk or an archive of files.
 impl Runtime {
-    /// Copies the disk of a PV, or archives its files if it has no disk with a size of its own. Does
+    /// Copies the disk of a PV, or archives its files if it has no disk with a quota. Does
     /// nothing if its storage is gone.
     pub(crate) fn take_snapshot(&mut self, world: &World, volume: VolumeId, handle: &str) {
-        let has_size = world.driver_of(volume).is_some_and(enforces_size);
+        let has_quota = world.driver_of(volume).is_some_and(enforces_size);
         let copy = match self.own_disk(volume) {
-            Some(disk) if has_size => Some(disk.clone()),
+            Some(disk) if has_quota => Some(disk.clone()),
             _ => self.archive(world, volume, handle),
         };
         if let Some(copy) = copy {
@@ -320,6 +320,11 @@ impl Runtime {
         let mut archive = Disk::new(name, NFS, 0, root.clone());
         archive.capacity = archive.used("/");
         Some(archive)
+    }
+
+    /// Returns the bytes that a volume needs to restore a snapshot.
+    pub(crate) fn restore_size(&self, handle: &str) -> Option<u64> {
+        Some(self.snapshot(handle)?.capacity)
     }
 
     pub(crate) fn snapshot(&self, handle: &str) -> Option<&Disk> {
@@ -459,7 +464,7 @@ struct NewDisk<'a> {
 impl NewDisk<'_> {
     fn create(&self, id: VolumeId, contents: Option<Inode>) -> Disk {
         let is_empty = contents.is_none();
-        let mut disk = if provides_devices(self.driver) {
+        let mut disk = if self.driver.block_devices {
             self.device(id, contents)
         } else {
             self.share(contents)
@@ -500,7 +505,7 @@ impl NewDisk<'_> {
     fn first_file(&self) -> Option<(&'static str, Inode)> {
         if self.is_block {
             Some((BLOCK_DEVICE, Inode::block_device(self.now)))
-        } else if self.driver.attach_required && !self.is_xfs() {
+        } else if self.driver.block_devices && self.driver.attach_required && !self.is_xfs() {
             Some(("/lost+found", Inode::directory(0o700, self.now)))
         } else {
             None
@@ -512,16 +517,11 @@ impl NewDisk<'_> {
     }
 }
 
-/// Returns whether the volumes of a driver are devices on a node, and not shares of a file server.
-fn provides_devices(driver: &CsiDriver) -> bool {
-    driver.attach_required || driver.topology_key.is_some()
-}
-
 /// Returns whether a volume of this driver is full at the capacity of its PV. The shares of an NFS
 /// server and of EFS have no quota.
 fn enforces_size(driver: &CsiDriver) -> bool {
     let name = driver.name.as_str();
-    provides_devices(driver) || !(name.contains("nfs") || name.starts_with("efs"))
+    driver.block_devices || !(name.contains("nfs") || name.starts_with("efs"))
 }
 
 fn snapshot_disk(handle: &str) -> Rc<str> {
