@@ -5,6 +5,7 @@
 //!
 //! Not modeled: caches. Every write reaches its disk at once.
 
+use super::mounts::is_within;
 use super::{Runtime, node_address, node_disk, to_unix};
 use crate::json::JsonExt;
 use crate::objects::ResourceExt;
@@ -140,10 +141,11 @@ impl Runtime {
         self.root(&replicas.find(|replica| replica.node == Some(node))?)
     }
 
-    /// Returns whether the disk with this name has the files of a PV.
-    pub(super) fn is_on_disk(&self, world: &World, id: VolumeId, disk: &str) -> bool {
-        let replicas = self.replicas(world, id);
-        replicas.iter().any(|replica| *replica.disk == *disk)
+    /// Returns whether a mount shows a PV, or a part of it.
+    pub(super) fn is_mount_of(&self, world: &World, id: VolumeId, mount: &Mount) -> bool {
+        let mut replicas = self.replicas(world, id).into_iter();
+        replicas
+            .any(|replica| replica.disk == mount.disk && is_within(&mount.source, &replica.path))
     }
 
     fn root(&self, replica: &Replica) -> Option<&Inode> {

@@ -97,7 +97,7 @@ impl PodSync<'_> {
                 .filter(|container| container.exit_code().is_none())
                 .flat_map(|container| &container.mounts)
                 .filter(|mount| !mount.is_read_only)
-                .any(|mount| self.runtime.is_on_disk(self.world, volume, &mount.disk))
+                .any(|mount| self.runtime.is_mount_of(self.world, volume, mount))
         };
         let volumes = self.pod.volumes.iter().flatten().copied();
         volumes.filter(|volume| !can_write(*volume)).collect()
