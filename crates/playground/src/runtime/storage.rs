@@ -466,6 +466,7 @@ struct NewDisk<'a> {
 impl NewDisk<'_> {
     fn create(&self, id: VolumeId, contents: Option<Inode>) -> Disk {
         let is_empty = contents.is_none();
+        // A disk stays a device here even if its driver exports it to several nodes.
         let mut disk = if self.driver.block_devices {
             self.device(id, contents)
         } else {
@@ -500,7 +501,13 @@ impl NewDisk<'_> {
             [server, share] => (format!("{server}:/{share}"), 0o755),
         };
         let root = contents.unwrap_or(Inode::directory(mode, self.now));
-        Disk::new(&device, NFS, capacity, root)
+        // CephFS has a protocol of its own and, unlike NFS, takes the `fsGroup` of a pod.
+        let format = if driver.contains("cephfs") {
+            "ceph"
+        } else {
+            NFS
+        };
+        Disk::new(&device, format, capacity, root)
     }
 
     /// Returns what even an empty volume has. `lost+found` is what keeps databases from starting.

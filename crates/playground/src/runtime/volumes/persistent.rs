@@ -109,7 +109,7 @@ impl<'a> Mounter<'a> {
             .map_err(MountError::CsiStage)
     }
 
-    /// Returns the disk that a mount leads to, if a CSI driver provides it as a device.
+    /// Returns the disk that a mount leads to, if a CSI driver provides it other than through NFS.
     fn csi_disk(&self, persistent: &Object, mount: &Mount) -> Option<&Disk> {
         csi_source(persistent.spec())?;
         let disk = self.runtime.disks.get(&mount.disk);
