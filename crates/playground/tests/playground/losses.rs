@@ -36,6 +36,8 @@ struct Volume {
     #[serde(default)]
     class: String,
     provisioner: Option<String>,
+    #[serde(default)]
+    options: Vec<String>,
     source: Option<Map<String, Value>>,
     mode: String,
     /// Whether it has `volumeMode: Block`.
@@ -110,6 +112,8 @@ impl Volume {
             "kind": "StorageClass",
             "metadata": {"name": self.class},
             "provisioner": self.provisioner.as_ref()?,
+            "mountOptions": self.options,
+            "volumeBindingMode": "WaitForFirstConsumer",
         });
         Some(format!("echo '{class}' | kubectl create -f -"))
     }
@@ -189,7 +193,7 @@ impl Volume {
         match access {
             Access::Writable | Access::ReadOnlyClaim => true,
             Access::ReadOnlyMount => !self.raw,
-            Access::ReadOnlyOption => !is_host_path && self.provisioner.is_none(),
+            Access::ReadOnlyOption => !is_host_path && self.class != "rbd",
         }
     }
 

@@ -32,7 +32,8 @@ accidents:
   - {name: lose zone, lines: [sim break zone-1]}
 
 # The rows. A volume has a `class`, or else a PV with this `source`, whose policy is Delete unless
-# the source says otherwise. With a `provisioner`, the class is created first.
+# the source says otherwise. With a `provisioner`, the class is created first, with
+# `options` as its mountOptions.
 volumes:
   # Block devices.
   - {class: disk, mode: ReadWriteOnce, losses: '- - writers writers - deleted deleted deleted - deleted'}
@@ -46,6 +47,8 @@ volumes:
   # A pod that asks for a raw device on several nodes has to coordinate them itself.
   - {class: gp2, mode: ReadWriteOnce, raw: true, losses: '- - writers writers - deleted deleted deleted - deleted'}
   - {class: gp2, mode: ReadWriteMany, raw: true, losses: '- - detached detached - deleted deleted deleted - deleted'}
+  # A raw device ignores the mount options of its class.
+  - {class: raw, provisioner: disk.csi.example, options: [ro], mode: ReadWriteOnce, raw: true, losses: '- - writers writers - deleted deleted deleted - deleted'}
 
   # File servers.
   - {class: share, mode: ReadWriteOnce, losses: '- - - - - deleted deleted deleted - -'}
