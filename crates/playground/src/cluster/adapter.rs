@@ -22,7 +22,7 @@
 //! | Labels, controller | Store | At each change |
 //! | `spec.nodeName` | Model, unless the author sets it | When it is scheduled |
 //! | Deletion | Either can start it | At once. The mirror ends it when the model does, or the kubelet if a user's mount has held it up |
-//! | `status` | The runtime's kubelet | The model gets only whether it is ready or finished, and which PVCs it can write to |
+//! | `status` | The runtime's kubelet | The model gets only whether it is ready or finished, and which PVs it can write to |
 //!
 //! | PVC | Owner | Copied |
 //! |---|---|---|
@@ -47,8 +47,9 @@
 //!
 //! # What the model cannot know
 //!
-//! It has no finalizers, snapshots or missing drivers. Where one of those holds something up, the
-//! adapter [stalls](LinkedWorld::set_stalled) that operation:
+//! It has no finalizers, snapshots or missing drivers. A PV that is deleted without its provisioner's
+//! finalizer keeps its volume, so [`protection`](super::protection) gives it `Retain` in the model.
+//! Where something is held up, the adapter [stalls](LinkedWorld::set_stalled) that operation:
 //!
 //! | Operation | Stalled by | While |
 //! |---|---|---|

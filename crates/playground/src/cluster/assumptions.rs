@@ -171,7 +171,7 @@ fn provisioner_note(name: &str) -> Text {
             "{name} の PV は、ここでは CSI ボリュームとして表示される。実際のものは別の種類になる。",
             "The PVs of {name} appear as CSI volumes here. Real ones are of another type."
         )
-    } else if name.starts_with("kubernetes.io/") {
+    } else if drivers::is_in_tree(name) {
         localized!(
             "実際のクラスターは {name} の処理を CSI ドライバーに任せ、イベントやアノテーションにもその名前を使う。",
             "A real cluster hands {name} over to a CSI driver, and names that in events and annotations."

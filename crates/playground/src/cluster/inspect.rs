@@ -76,7 +76,8 @@ impl Cluster {
         })
     }
 
-    /// Returns the reclaim policy of a PV that exists. The model takes `Recycle` for `Retain`.
+    /// Returns the reclaim policy of a PV that exists. The model can have `Retain` instead: for
+    /// `Recycle`, and for a PV that is deleted without its provisioner's finalizer.
     #[must_use]
     pub fn reclaim_policy(&self, name: &str) -> Option<&str> {
         let volume = self.store.get(&Kind::VOLUME.key("", name))?;

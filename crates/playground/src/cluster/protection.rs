@@ -2,7 +2,8 @@
 //!
 //! The model decides when a PVC or a PV is removed. This module puts the protection finalizers on,
 //! and handles the other finalizers, such as those of a CSI driver, which the model does not know.
-//! Another finalizer on a PV keeps only the object, and not its volume.
+//! None of those keeps the volume of a PV. But a PV that is deleted without the finalizer of its
+//! provisioner leaves its volume behind.
 //!
 //! Source: Kubernetes v1.34 `pvcprotection`, `pvprotection` and `modifyDeletionFinalizers` in
 //! `pkg/controller/volume`; `handleProtectionFinalizer` of the external-provisioner, and
@@ -97,7 +98,7 @@ fn add_attacher_finalizers(cluster: &mut Cluster) {
 fn is_ignored_by_provisioner(volume: &Object) -> bool {
     volume.is_terminating()
         && !volume.has_finalizer(EXTERNAL_DELETION)
-        && !volume.csi_driver().is_some_and(is_in_tree)
+        && !volume.csi_driver().is_some_and(drivers::is_in_tree)
 }
 
 /// Keeps the model from deleting the volume of a PV. The stored reclaim policy does not change.
@@ -179,16 +180,11 @@ pub(super) fn release_from_provisioner(cluster: &mut Cluster, volume: &Object) {
             .remove_finalizer(&volume.key, EXTERNAL_DELETION);
     }
     // The PV controller leaves a disk that has been migrated to its CSI driver.
-    if is_in_tree(provisioner) && (is_done || driver.is_some()) {
+    if drivers::is_in_tree(provisioner) && (is_done || driver.is_some()) {
         cluster
             .store
             .remove_finalizer(&volume.key, IN_TREE_DELETION);
     }
-}
-
-/// Returns whether a provisioner is built into Kubernetes.
-fn is_in_tree(provisioner: &str) -> bool {
-    provisioner.starts_with("kubernetes.io/")
 }
 
 /// Removes the finalizer of a deleted PV's attacher, once no VolumeAttachment names that PV.
