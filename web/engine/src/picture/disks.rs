@@ -136,10 +136,11 @@ impl Painter<'_> {
         }
 
         // The usual policy is worth a mention only when it is about to apply.
-        let policy = self.cluster.reclaim_policy(name);
-        let policy = policy.unwrap_or(spec.reclaim_policy.as_str());
         let is_imminent = claim.is_some_and(|claim| claim.deletion_requested_at.is_some());
-        if policy != "Delete" || is_imminent {
+        if volume.exists()
+            && let Some(policy) = self.cluster.reclaim_policy(name)
+            && (policy != "Delete" || is_imminent)
+        {
             facts.push(plain(&format!("reclaim: {policy}")));
         }
 

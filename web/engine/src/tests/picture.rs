@@ -297,3 +297,26 @@ fn a_host_path_is_a_separate_disk_on_each_node() {
     assert_eq!(wires, [[connected, None], [None, connected]]);
     assert_eq!(picture.transfers, [(1, 1, Transfer::Write)]);
 }
+
+#[test]
+fn a_volume_that_outlives_its_pv_has_no_reclaim_policy() {
+    let claim = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: pages}, spec: {\
+        storageClassName: local-path, accessModes: [ReadWriteOnce], \
+        resources: {requests: {storage: 1Gi}}}}";
+    let pod = "{apiVersion: v1, kind: Pod, metadata: {name: site}, spec: {\
+        containers: [{name: a, image: nginx, volumeMounts: [{name: v, mountPath: /v}]}], \
+        volumes: [{name: v, persistentVolumeClaim: {claimName: pages}}]}}";
+    let changes = [
+        run(&format!("echo '---\n{claim}\n---\n{pod}' | k apply -f -")),
+        run("k exec site -- sh -c 'echo hello > /v/index.html'"),
+        run("k delete pod site; k delete pv pv-1 --wait=false; k delete pvc pages; sleep 60"),
+    ];
+    let picture = play("empty", changes).view.picture.clone();
+
+    let [disk] = &picture.disks[..] else {
+        panic!("there is one disk");
+    };
+    let facts = visible(&disk.facts.as_ref().expect("it is a PV").label);
+    assert_eq!(facts, "deleted node-a");
+    assert_eq!(disk.lines, ["hello"]);
+}
