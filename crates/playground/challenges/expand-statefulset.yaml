@@ -63,6 +63,7 @@ checks:
         kubectl exec $1 -- sh -c 'df /data | grep -q /dev/ && rm -f /data/index.db && fallocate -l 1850M /data/check' ||
           fail "$1 has less." "$1 の容量が足りない。"
       }
+      is_running sts/db
       has_room db-0
       has_room db-1
       test "$(kubectl get sts db -o jsonpath='{.spec.volumeClaimTemplates[0].spec.resources.requests.storage}')" != 1Gi ||

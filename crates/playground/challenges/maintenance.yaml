@@ -72,8 +72,7 @@ checks:
       ja: API が書き込みを受け付け、データベースと 2 台の投票者は一度も止まっていない。止めてしまったら元に戻そう。
     # A container's own files are gone once it has stopped.
     command: |
-      kubectl annotate namespace default probe=1 --overwrite ||
-        fail 'The API accepts no writes.' 'API が書き込みを受け付けない。'
+      api_is_up
       kubectl exec db-0 -- test -f /tmp/started || fail 'The database has stopped.' 'データベースが止まった。'
       test "$(for node in cp-1 cp-2 cp-3; do kubectl -n kube-system exec etcd-$node -- ls /tmp/started || true; done | wc -l)" -ge 2 ||
         fail 'Two of the voters have stopped.' '投票者が 2 台止まった。'

@@ -7,9 +7,28 @@ fail() {
   exit 1
 }
 
+# api_is_up: fails unless the API server accepts a write.
+api_is_up() {
+  kubectl annotate namespace default probe=1 --overwrite || fail 'The API is down.' 'API が止まっている。'
+}
+
 # is_running WORKLOAD
 is_running() {
-  kubectl exec $1 -- true || fail 'No pod answers.' '応答する Pod がない。'
+  error=$(kubectl exec $1 -- true 2>&1) && return
+  api_is_up
+  case $1 in
+    sts/* | statefulset/*) kind=StatefulSet ;;
+    deploy/* | deployment/*) kind=Deployment ;;
+    */*) kind=${1%/*} ;;
+    *) kind=Pod ;;
+  esac
+  case $error in
+    *NotFound*) fail "The $kind \`${1#*/}\` does not exist." "$kind \`${1#*/}\` がない。" ;;
+    *'host assigned'*) fail 'The pod has no node.' 'Pod を置くノードが決まっていない。' ;;
+    *'dialing backend'*) fail "The pod's node is unreachable." 'Pod のノードに到達できない。' ;;
+    *'container not found'*) fail "The pod's container is not running." 'Pod のコンテナが動いていない。' ;;
+    *) fail "No pod of \`${1#*/}\` is running." "\`${1#*/}\` の Pod が動いていない。" ;;
+  esac
 }
 
 # is_ready WORKLOAD IMAGE

@@ -550,7 +550,28 @@ fn an_open_check_says_which_part_fails() {
     let idle = "sed -i 's|date >> /data/orders.txt && ||' app.yaml; k apply -f app.yaml";
     let retype = "k exec deploy/web -- sh -c 'echo order-1 > /data/orders.txt'";
     for (name, line, expected) in [
-        ("permission-denied", "", "No pod answers."),
+        (
+            "permission-denied",
+            "",
+            "The pod's container is not running.",
+        ),
+        ("wrong-zone", "", "The pod has no node."),
+        ("dead-node", "", "The pod's node is unreachable."),
+        (
+            "released-pv",
+            "k scale deploy web --replicas 0",
+            "No pod of `web` is running.",
+        ),
+        (
+            "released-pv",
+            "k delete deploy web --cascade=orphan",
+            "The Deployment `web` does not exist.",
+        ),
+        (
+            "blocked-drain",
+            "k delete sts db --cascade=orphan",
+            "The StatefulSet `db` does not exist.",
+        ),
         (
             "permission-denied",
             idle,
@@ -576,6 +597,10 @@ fn an_open_check_says_which_part_fails() {
         let reason = play(name, &[line]).progress().reasons[1].clone();
         assert_eq!(reason.as_deref(), Some(expected), "{name}: {line}");
     }
+    let outage = play("maintenance", &["sim power-off hv-1"]);
+    let api_is_down = Some("The API is down.".to_owned());
+    assert_eq!(outage.progress().reasons[1..], vec![api_is_down; 3]);
+
     let session = Session::start(super::source("released-pv"), Lang::Ja).expect("it starts");
     let reason = session.progress().reasons[1].as_deref();
     assert_eq!(reason, Some("Pod にこのファイルがない。"));

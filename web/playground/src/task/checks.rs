@@ -47,11 +47,15 @@ fn check(pane: &PaneProps, index: usize) -> Html {
     }
 }
 
-/// Says which part of a check fails.
+/// Says which part of a check fails, unless an earlier check has the same reason.
 fn reason(pane: &PaneProps, index: usize) -> Option<Html> {
     let reasons = &pane.state.progress().reasons;
     let reason = reasons.get(index)?.as_ref()?;
-    Some(html! { <span class="failure">{ inline_code(reason) }</span> })
+    let is_repeated = reasons[..index]
+        .iter()
+        .flatten()
+        .any(|earlier| earlier == reason);
+    (!is_repeated).then(|| html! { <span class="failure">{ inline_code(reason) }</span> })
 }
 
 fn instruction(pane: &PaneProps) -> Option<Html> {
