@@ -1,6 +1,15 @@
 // The playground keeps the reader's input while its engine downloads, and if that fails.
 import assert from 'node:assert/strict';
-import { failingOnce, host, loadingLabel, openSlowly, ready, test, tryAgain } from './harness.mjs';
+import {
+  failingOnce,
+  host,
+  loadingLabel,
+  openSlowly,
+  ready,
+  site,
+  test,
+  tryAgain,
+} from './harness.mjs';
 import { laptop, lastOutput, link, outcome, phone, prompt, url } from './playground.mjs';
 
 const ENGINE = /engine-worker_bg/;
@@ -52,6 +61,26 @@ for (const [name, intro, deadNode] of [
       assert.equal(await lastOutput(page), 'early\n');
     },
   );
+
+  test(`${name}: a slow start keeps the prerendered screen`, laptop, async ({ page }) => {
+    // The worker has loaded, but does not get the request to open the challenge yet.
+    await page.addInitScript(() => {
+      const { postMessage } = Worker.prototype;
+      Worker.prototype.postMessage = function (...args) {
+        if (!ArrayBuffer.isView(args[0])) return postMessage.apply(this, args);
+        Worker.prototype.postMessage = postMessage;
+        window.release = () => this.postMessage(...args);
+      };
+    });
+    await page.goto(site().url + deadNode);
+    await page.waitForFunction(() => 'release' in window);
+    await page.waitForTimeout(3_000);
+    assert.ok(await page.getByText('node-a died ten minutes ago').isVisible());
+    assert.ok(await page.locator('.pod').isVisible());
+    await page.evaluate('window.release()');
+    await ready(page);
+    assert.equal(await outcome(page), 'unsolved');
+  });
 
   test(
     `${name}: a failed download can be tried again, and runs the commands that were entered`,

@@ -1,7 +1,7 @@
 //! What the playground tells the page around it: its address, and the events of `tsunagu.d.ts`.
 
+use crate::ByAddress;
 use crate::state::State;
-use crate::{ByAddress, PATIENCE};
 use gloo::utils::{document, window};
 use serde_json::{Value, json};
 use tsunagu_protocol::{Permalink, Progress, page_file};
@@ -39,7 +39,7 @@ fn update_address(state: &State) -> Option<()> {
 #[hook]
 pub(crate) fn use_events(state: &State) {
     let (listener, event) = (state.props.on_event.clone(), event(state));
-    let is_ready = event.is_some() || state.queue.elapsed >= PATIENCE;
+    let is_ready = event.is_some() || state.queue.elapsed >= state.open_timeout();
     let announced = use_mut_ref(|| None);
     use_effect_with(is_ready.then(|| listener.clone()), move |listener| {
         if let Some(callback) = listener

@@ -49,10 +49,6 @@ pub const START_SCRIPT: &str = concat!(
     include_str!("../start.js")
 );
 
-/// How long the prerendered screen stays while a challenge opens, in milliseconds. After that, the
-/// challenge may be stuck, and the reader needs the control that stops it.
-const PATIENCE: u32 = 2_000;
-
 /// Properties for [`Playground`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PlaygroundProps {

@@ -14,10 +14,10 @@ pub(crate) use playback::Playback;
 pub(crate) use queue::Engine;
 pub(crate) use signals::Signal;
 
+use crate::PlaygroundProps;
 use crate::text::Text;
 use crate::work::{PREVIEW, Target, Work};
-use crate::{PATIENCE, PlaygroundProps};
-use queue::Queue;
+use queue::{Queue, TIMEOUT};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use tsunagu_protocol::{
@@ -27,6 +27,9 @@ use tsunagu_protocol::{
 
 /// The name of an author's challenge file in the editor.
 pub(crate) const SOURCE: &str = "challenge.yaml";
+
+/// How long the engine may take before the reader suspects that it is stuck, in milliseconds.
+const PATIENCE: u32 = 2_000;
 
 /// What a narrow screen shows above the prompt.
 #[derive(Clone, Copy, Debug, Default, PartialEq, strum::IntoStaticStr)]
@@ -255,7 +258,9 @@ impl State {
             Action::Choose(link) => self.choose(link, cx),
             Action::Preview => self.preview(cx),
             Action::Refresh if self.is_outdated(cx) => self.reopen(cx),
-            Action::Leave if self.queue.is_opening() && self.queue.stage_elapsed >= PATIENCE => {
+            Action::Leave
+                if self.queue.is_opening() && self.queue.stage_elapsed >= self.open_timeout() =>
+            {
                 self.recover(Text::Interrupted, cx);
             }
             Action::Refresh | Action::Leave => {}
@@ -460,6 +465,20 @@ impl State {
     pub(crate) fn file(&self, name: &str) -> Option<&Rc<str>> {
         let source = self.work.source.as_ref().filter(|_| name == SOURCE);
         source.map(|source| &source.edited).or(self.files.get(name))
+    }
+
+    /// Returns how long the challenge may take to open before it counts as stuck, in milliseconds.
+    /// Until then, the prerendered screen stays. After that, the reader needs the Stop button.
+    ///
+    /// A challenge or commands from a link, a host page or an author may never finish. A built-in
+    /// challenge and the reader's saved commands have finished before, so they are only slow.
+    pub(crate) fn open_timeout(&self) -> u32 {
+        let is_built_in = !self.target.is_embedded && !self.is_preview();
+        if is_built_in && self.target.is_own() {
+            TIMEOUT
+        } else {
+            PATIENCE
+        }
     }
 
     /// Returns whether the reader can open other challenges.

@@ -8,7 +8,7 @@ use tsunagu_protocol::{Change, Input, Request};
 
 /// How long one input may run, in milliseconds. The slowest that the simulator's own limits allow
 /// takes about five seconds on a laptop.
-const TIMEOUT: u32 = 30_000;
+pub(super) const TIMEOUT: u32 = 30_000;
 
 /// What the engine is doing.
 #[derive(Clone, Copy, Default, PartialEq)]

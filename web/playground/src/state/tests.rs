@@ -120,6 +120,19 @@ fn the_steps_stay_listed_until_the_next_change() {
 }
 
 #[test]
+fn leaving_a_slow_start_stops_only_what_somebody_else_has_written() {
+    for (link, expected) in [("dead-node", None), ("v5.playground.example~x", Some(0))] {
+        let (mut state, browser) = (State::new(&props("")), FakeBrowser::default());
+        let ticks = vec![Action::Engine(Signal::Tick); 20];
+        let start = [Action::Open(props(link)), Action::Engine(Signal::Started)];
+        for action in start.into_iter().chain(ticks).chain([Action::Leave]) {
+            state.update(action, &browser);
+        }
+        assert_eq!(state.work.stop_at, expected, "{link}");
+    }
+}
+
+#[test]
 fn a_step_that_is_still_playing_is_not_run_twice() {
     let browser = FakeBrowser {
         is_touch: true,
