@@ -383,6 +383,32 @@ for (const [lang, device] of [
       },
     );
 
+for (const [device, options] of Object.entries({ laptop, phone }))
+  test(
+    `on a ${device}, the arrow of a wide table leads to its last column`,
+    { ...options, url: `${url}#maintenance` },
+    async ({ page }) => {
+      const arrow = page.locator('.more').last();
+      const isUncovered = () =>
+        arrow.evaluate(arrow => {
+          const { left, bottom } = arrow.getBoundingClientRect();
+          return document.elementFromPoint(left + 12, bottom - 9) === arrow;
+        });
+      await type(page, 'kubectl get namespace default');
+      assert.equal(await isUncovered(), false);
+
+      await type(page, 'kubectl get nodes --show-labels');
+      assert.ok(await isUncovered());
+      for (let clicks = 0; clicks < 20 && (await isUncovered()); clicks++) {
+        const { x, y, height } = await arrow.boundingBox();
+        await page.mouse.click(x + 12, y + height - 9);
+      }
+      const rest = output => output.scrollWidth - output.scrollLeft - output.clientWidth;
+      assert.ok((await page.locator('.output').evaluate(rest)) < 24);
+      assert.equal(await isUncovered(), false);
+    },
+  );
+
 test('the picture grows with the window', free, async ({ page }) => {
   const widths = [];
   for (const [width, height] of [

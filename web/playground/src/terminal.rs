@@ -56,7 +56,7 @@ pub(crate) fn Terminal(props: &PaneProps) -> Html {
             let selection = window().get_selection().ok().flatten();
             let control = event
                 .target_unchecked_into::<Element>()
-                .closest("button, textarea");
+                .closest("button, textarea, .more");
             if selection.is_none_or(|it| it.to_string().length() == 0)
                 && matches!(control, Ok(None))
             {
@@ -121,7 +121,10 @@ pub(crate) fn Transcript(props: &TranscriptProps) -> Html {
         html! {
             <div key={*index} data-status={status.to_string()}>
                 <b>{ echo }</b>
-                <pre class={wraps.then_some("wraps")}>{ output.clone() }</pre>
+                <pre class={wraps.then_some("wraps")}>
+                    { output.clone() }
+                    if !wraps { <span class="more" aria-hidden="true" onclick={scroll_right} /> }
+                </pre>
                 if let Some(question) = question {
                     <Answer
                         {lang} question={question.clone()} later={Vec::from_iter(later)}
@@ -136,4 +139,12 @@ pub(crate) fn Transcript(props: &TranscriptProps) -> Html {
         .filter(|it| it.index >= props.start)
         .map(view)
         .collect()
+}
+
+/// Scrolls the output around the target of a click to the right, by most of its width.
+fn scroll_right(event: MouseEvent) {
+    let target: Element = event.target_unchecked_into();
+    if let Ok(Some(output)) = target.closest(".output") {
+        output.set_scroll_left(output.scroll_left() + output.client_width() * 3 / 4);
+    }
 }
