@@ -8,12 +8,12 @@ const moving = name => ({ ...at(name), reducedMotion: 'no-preference' });
 const captions = page => page.locator('.steps li').allInnerTexts();
 
 const MOVE = [
-  'Stop db-0',
-  'Unmount pv-1 from db-0',
+  'Stop old db-0',
+  'Unmount pv-1 from old db-0',
   'Detach pv-1 from node-a',
   'Attach pv-1 to node-b',
-  'Mount pv-1 in db-0',
-  'Start db-0',
+  'Mount pv-1 in new db-0',
+  'Start new db-0',
 ];
 
 /** Runs in the page. Resolves to what each animation frame shows, from now to the end of a playback. */

@@ -11,7 +11,7 @@ mod switches;
 mod transfers;
 mod wires;
 
-use crate::steps::Step;
+use crate::steps::{Qualifiers, Step};
 use crate::text::Text;
 use crate::view::{LABEL_LENGTH, clip};
 use layout::Layout;
@@ -34,6 +34,8 @@ struct Painter<'a> {
     cluster: &'a Cluster,
     /// The steps that it is about to take.
     steps: &'a [Step],
+    /// What the captions of those steps, and of the others in their sequence, call each pod.
+    qualifiers: &'a Qualifiers,
     world: &'a World,
     layout: Layout<'a>,
     /// The cluster before the reader's last change.
@@ -58,14 +60,20 @@ impl<'a> Scene<'a> {
     }
 
     /// Draws a state on the way to the current one, as it takes these steps. It has no switches.
-    pub(crate) fn draw_step(&self, cluster: &Cluster, steps: &[Step]) -> Picture {
-        Painter::new(self, cluster, steps).picture()
+    pub(crate) fn draw_step(
+        &self,
+        cluster: &Cluster,
+        steps: &[Step],
+        qualifiers: &Qualifiers,
+    ) -> Picture {
+        Painter::new(self, cluster, steps, qualifiers).picture()
     }
 
     /// Draws the current state. `shown` is the session that the page has drawn last.
     pub(crate) fn draw(&self, shown: &Session) -> Picture {
         let cluster = self.session.terminal().cluster();
-        let painter = Painter::new(self, cluster, &[]);
+        let qualifiers = Qualifiers::new();
+        let painter = Painter::new(self, cluster, &[], &qualifiers);
         let switches = selections(cluster).into_iter().map(|selection| {
             let switches = painter.switches(selection.as_ref());
             (selection, switches)
@@ -106,7 +114,12 @@ pub(crate) fn blockers(world: &World, id: PodId, pod: &Pod) -> Vec<Blocker> {
 }
 
 impl<'a> Painter<'a> {
-    fn new(scene: &'a Scene<'a>, cluster: &'a Cluster, steps: &'a [Step]) -> Painter<'a> {
+    fn new(
+        scene: &'a Scene<'a>,
+        cluster: &'a Cluster,
+        steps: &'a [Step],
+        qualifiers: &'a Qualifiers,
+    ) -> Painter<'a> {
         let (session, before) = (scene.session, scene.session.before_change().cluster());
         let layout = Layout::new(session, cluster, &scene.lost_files);
         // A pod that is gone is drawn for the files that it has lost.
@@ -117,6 +130,7 @@ impl<'a> Painter<'a> {
             terminal: session.terminal(),
             cluster,
             steps,
+            qualifiers,
             world: cluster.world(),
             details: layout.pods().filter_map(details).collect(),
             layout,
@@ -160,11 +174,11 @@ impl<'a> Painter<'a> {
     }
 
     /// Names an object. Its namespace matters once there is more than one to choose from.
-    fn qualified(&self, namespace: &str, name: &str) -> Span {
-        Span::Name(match namespace {
+    fn namespaced(&self, namespace: &str, name: &str) -> String {
+        match namespace {
             "default" if !self.cluster.has_own_namespace() => name.into(),
             _ => format!("{namespace}/{name}"),
-        })
+        }
     }
 
     /// Returns `kubectl COMMAND NAME` for each of these commands.

@@ -3,15 +3,17 @@
 
 mod awaited;
 mod frames;
+mod names;
 
 pub(crate) use awaited::awaited;
 pub(crate) use frames::frames;
+pub(crate) use names::Qualifiers;
 
 use crate::text::Text;
 use crate::view::clip;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
-use tsunagu_model::cluster::{ClaimId, PodId, VolumeId};
+use tsunagu_model::cluster::{ClaimId, PodId, VolumeId, World};
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_playground::{Cluster, status};
 
@@ -51,23 +53,27 @@ pub(crate) struct Step {
 }
 
 impl Step {
-    /// Returns an instruction such as "Detach pv-1 from node-a". The step may have created or
-    /// removed its objects, so their names need the states on both sides of it.
-    fn caption(&self, before: &Cluster, after: &Cluster, lang: Lang) -> String {
-        let world = after.world();
-        let pod = self.pod.and_then(|id| pod_name(id, before, after, lang));
+    /// Returns an instruction such as "Detach pv-1 from node-a". `pod` is what to call its pod, and
+    /// `world` is a state in which its other objects have been created.
+    fn caption(&self, pod: &str, world: &World, lang: Lang) -> String {
         let node = self.node.and_then(|id| world.node(id));
         let volume = self.volume.and_then(|id| world.volume(id));
         let claim = self.claim.and_then(|id| world.claim(id));
 
         let shorten = |name: Option<&Name>| clip(name.map_or("", Name::as_str), NAME_LENGTH);
         let names: [(&str, &str); 4] = [
-            ("pod", &clip(&pod.unwrap_or_default(), NAME_LENGTH)),
+            ("pod", pod),
             ("node", &shorten(node.map(|node| &node.spec.name))),
             ("volume", &shorten(volume.map(|volume| &volume.spec.name))),
             ("claim", &shorten(claim.map(|claim| &claim.spec.name))),
         ];
-        fill(self.verb.template().text(lang), &names)
+        tidy_spaces(&fill(self.verb.template().text(lang), &names))
+    }
+
+    /// Returns its pod, if its caption names that.
+    fn named_pod(&self) -> Option<PodId> {
+        let template = self.verb.template().text(Lang::En);
+        self.pod.filter(|_| template.contains("{pod}"))
     }
 }
 
@@ -92,22 +98,29 @@ impl Verb {
     }
 }
 
-/// Returns the name of a pod as the picture has it.
-fn pod_name(id: PodId, before: &Cluster, after: &Cluster, lang: Lang) -> Option<String> {
-    let pod = after.world().pod(id)?;
-    let details = before.pod_details(id).or_else(|| after.pod_details(id));
-    let (name, is_outdated) = match &details {
-        Some(details) => (details.short_name.as_str(), details.is_outdated),
-        None => (pod.name.as_str(), false),
-    };
-
-    // After a forced deletion, its successor may be there already, and have the same name.
-    let is_replaced = before.world().pod(id).is_some_and(|pod| pod.removed);
-    if is_replaced || is_outdated {
-        Some(fill(Text::OldPod.text(lang), &[("pod", name)]))
-    } else {
-        Some(name.into())
+/// Removes each space between two Japanese words. A template has a space before every name, which is
+/// right only if the name starts with a Latin letter.
+fn tidy_spaces(caption: &str) -> String {
+    let is_japanese = |character: Option<char>| character.is_some_and(|it| !it.is_ascii());
+    let mut tidy = String::new();
+    for word in caption.split(' ') {
+        let is_joined = is_japanese(tidy.chars().last()) && is_japanese(word.chars().next());
+        if !tidy.is_empty() && !is_joined {
+            tidy.push(' ');
+        }
+        tidy.push_str(word);
     }
+    tidy
+}
+
+/// Returns the name of a pod without its random parts, cut to fit a caption. A step may create or
+/// remove the pod, so this takes the states on both sides of the step.
+fn caption_name(id: PodId, before: &Cluster, after: &Cluster) -> Option<String> {
+    let name = match before.pod_details(id).or_else(|| after.pod_details(id)) {
+        Some(details) => details.short_name,
+        None => after.world().pod(id)?.name.as_str().into(),
+    };
+    Some(clip(&name, NAME_LENGTH))
 }
 
 /// Returns whether the kubelet has got as far as a pod's own containers. They may have failed

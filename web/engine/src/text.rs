@@ -21,7 +21,8 @@ tsunagu_i18n::texts! {
         Expand: "{volume} を拡張する", "Expand {volume}";
         DeleteClaim: "PVC {claim} を消す", "Delete PVC {claim}";
         DeleteVolume: "{volume} をディスクごと消す", "Delete {volume} and its disk";
-        OldPod: "古い {pod}", "old {pod}";
+        Old: "古い", "old";
+        New: "新しい", "new";
         MissingClaim: "存在しない PVC {claim} を待っている", "Waiting for PVC {claim}, which does not exist";
         Awaited: "{step}のを待っている", "Waiting to {step}";
 
@@ -48,7 +49,7 @@ tsunagu_i18n::texts! {
         Directory: "{node} のディレクトリ", "directory on {node}";
         NoEviction: "退避できない", "cannot be evicted";
         Cordoned: "cordon 中", "cordoned";
-        Old: "旧版", "old";
+        Outdated: "旧版", "outdated";
         NoFiles: "ファイルなし", "no files";
         Container: "コンテナ", "container";
         KeptIn: "{place}の中", "in the {place}";

@@ -157,7 +157,7 @@ impl Painter<'_> {
     fn claim(&self, claim: &Claim) -> Object {
         let (namespace, name) = (claim.spec.namespace.as_str(), claim.spec.name.as_str());
         let status = self.status("PersistentVolumeClaim", namespace, name);
-        let mut label = vec![plain("PVC"), self.qualified(namespace, name)];
+        let mut label = vec![plain("PVC"), Span::Name(self.namespaced(namespace, name))];
         if status != "Bound" {
             label.push(warning(&status));
         }

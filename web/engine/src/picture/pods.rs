@@ -62,14 +62,16 @@ impl Painter<'_> {
     /// Returns the name of a pod without its hash, and what tells it from its namesakes.
     fn name(&self, id: PodId, pod: &Pod) -> Object {
         let (namespace, name) = (pod.spec.namespace.as_str(), pod.name.as_str());
-        let details = self.details.get(&id);
-        let short_name = details.map_or(name, |details| &details.short_name);
+        let short_name = self.short_name(id, pod);
         // A command needs the whole name, which a click offers.
         let ellipsis = if short_name == name { "" } else { "-…" };
-        let mut label = vec![self.qualified(namespace, &format!("{short_name}{ellipsis}"))];
-        if let Some(details) = details {
+        let qualifier = self.qualifiers.get(&id).copied().unwrap_or_default();
+        let shown = self.namespaced(namespace, &format!("{short_name}{ellipsis}"));
+        let mut label = Vec::from_iter(qualifier.age(self.terminal.lang()).map(warning));
+        label.push(Span::Name(qualifier.numbered(&shown)));
+        if let Some(details) = self.details.get(&id) {
             if details.is_outdated {
-                label.push(warning(self.text(Text::Old)));
+                label.push(warning(self.text(Text::Outdated)));
             }
             if self.has_namesake_with_other_image(details) {
                 label.push(plain(&details.image));
@@ -86,6 +88,12 @@ impl Painter<'_> {
             offers: self.offers(commands, namespace, name),
             selects: None,
         }
+    }
+
+    /// Returns the name of a pod without its random parts.
+    pub(super) fn short_name<'p>(&'p self, id: PodId, pod: &'p Pod) -> &'p str {
+        let details = self.details.get(&id);
+        details.map_or(pod.name.as_str(), |details| &details.short_name)
     }
 
     fn has_namesake_with_other_image(&self, pod: &PodDetails) -> bool {

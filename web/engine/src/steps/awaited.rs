@@ -1,6 +1,6 @@
 //! Finds the step that cannot happen yet, from the model's account of what blocks a pod.
 
-use super::{NAME_LENGTH, Step, Verb, has_started};
+use super::{NAME_LENGTH, Step, Verb, caption_name, has_started};
 use crate::picture::{application_pods, blockers};
 use crate::text::Text;
 use crate::view::clip;
@@ -18,7 +18,8 @@ pub(crate) fn awaited(cluster: &Cluster, lang: Lang) -> Option<String> {
         return Some(fill(Text::MissingClaim.text(lang), &[("claim", &claim)]));
     }
 
-    let mut caption = step.caption(cluster, cluster, lang);
+    let pod = step.pod.and_then(|id| caption_name(id, cluster, cluster));
+    let mut caption = step.caption(&pod.unwrap_or_default(), cluster.world(), lang);
     if lang == Lang::En {
         // It continues a sentence, and starts with its verb.
         caption[..1].make_ascii_lowercase();
@@ -27,7 +28,7 @@ pub(crate) fn awaited(cluster: &Cluster, lang: Lang) -> Option<String> {
 }
 
 /// Returns the step of a pod, or else of a PVC, whose deletion waits for its pods anyway.
-fn first_awaited_step(cluster: &Cluster) -> Option<Step> {
+pub(super) fn first_awaited_step(cluster: &Cluster) -> Option<Step> {
     let world = cluster.world();
     let of_pods =
         application_pods(cluster).filter_map(|(id, pod)| awaited_by_pod(cluster, id, pod));

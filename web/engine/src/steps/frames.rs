@@ -3,11 +3,14 @@
 //! The session's trail has a state for each instant at which something happened. The model's events
 //! between two of them say which steps were taken, and the steps with one verb share a frame.
 
-use super::{Step, Verb, has_started};
+use super::awaited::first_awaited_step;
+use super::names::qualifiers;
+use super::{Qualifiers, Step, Verb, caption_name, has_started};
 use crate::picture::Scene;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_model::cluster::{Actor, Event, EventKind, Node, PodPhase};
+use tsunagu_model::cluster::{Actor, Event, EventKind, Node, PodId, PodPhase};
 use tsunagu_playground::Cluster;
 use tsunagu_protocol::picture::Frame;
 
@@ -41,9 +44,10 @@ pub(crate) fn frames(scene: &Scene<'_>, trail: &[Rc<Cluster>]) -> Rc<[Frame]> {
         .position(is_loss)
         .map(|index| skipped.remove(index));
 
+    let qualifiers = qualifiers(&named_pods(played.iter().chain(&loss), end), end.world());
     let draw = |batch: Batch<'_>| Frame {
-        caption: batch.caption(lang),
-        picture: scene.draw_step(batch.state(), &batch.steps),
+        caption: batch.caption(&qualifiers, lang),
+        picture: scene.draw_step(batch.state(), &batch.steps, &qualifiers),
     };
     let mut frames: Vec<_> = played.into_iter().map(draw).collect();
     if !skipped.is_empty()
@@ -55,7 +59,23 @@ pub(crate) fn frames(scene: &Scene<'_>, trail: &[Rc<Cluster>]) -> Rc<[Frame]> {
     frames.into()
 }
 
+/// Returns the short name of the pod in each caption, and of the pod that still waits in the `end`.
+fn named_pods<'a>(
+    batches: impl Iterator<Item = &'a Batch<'a>>,
+    end: &Cluster,
+) -> BTreeMap<PodId, String> {
+    let waiting = first_awaited_step(end).and_then(|step| step.named_pod());
+    let waiting = waiting.and_then(|id| Some((id, caption_name(id, end, end)?)));
+    batches.filter_map(Batch::pod).chain(waiting).collect()
+}
+
 impl Batch<'_> {
+    /// Returns the pod in its caption, with its short name.
+    fn pod(&self) -> Option<(PodId, String)> {
+        let id = self.steps[0].named_pod()?;
+        Some((id, caption_name(id, self.before, self.after)?))
+    }
+
     /// Returns the state in which to draw the steps as under way.
     fn state(&self) -> &Cluster {
         match self.verb {
@@ -66,8 +86,10 @@ impl Batch<'_> {
     }
 
     /// Names the first step, and counts the others.
-    fn caption(&self, lang: Lang) -> String {
-        let first = self.steps[0].caption(self.before, self.after, lang);
+    fn caption(&self, qualifiers: &Qualifiers, lang: Lang) -> String {
+        let pod = self.pod();
+        let pod = pod.map(|(id, name)| qualifiers[&id].apply(&name, lang));
+        let first = self.steps[0].caption(&pod.unwrap_or_default(), self.after.world(), lang);
         match self.steps.len() - 1 {
             0 => first,
             others => format!("{first} (+{others})"),

@@ -47,6 +47,11 @@ fn visible(label: &[Span]) -> String {
     words.collect::<Vec<_>>().join(" ")
 }
 
+fn pod_labels(picture: &Picture) -> Vec<String> {
+    let pods = pods(picture).into_iter();
+    pods.map(|pod| visible(&pod.object.label)).collect()
+}
+
 #[test]
 fn a_change_is_played_in_the_order_of_its_steps() {
     let recreate =
@@ -55,25 +60,25 @@ fn a_change_is_played_in_the_order_of_its_steps() {
         (
             "intro",
             vec![Change::MakeMistake],
-            "Stop shop-0, Start shop-0",
+            "Stop old shop-0, Start new shop-0",
         ),
         (
             "example",
             vec![run("k drain node-a")],
-            "Stop db-0, Unmount pv-1 from db-0, Detach pv-1 from node-a, \
-             Attach pv-1 to node-b, Mount pv-1 in db-0, Start db-0",
+            "Stop old db-0, Unmount pv-1 from old db-0, Detach pv-1 from node-a, \
+             Attach pv-1 to node-b, Mount pv-1 in new db-0, Start new db-0",
         ),
         (
             "stuck-rollout",
             vec![run(recreate)],
             "Stop old web, Unmount pv-1 from old web, Detach pv-1 from node-a, \
-             Attach pv-1 to node-b, Mount pv-1 in web, Start web",
+             Attach pv-1 to node-b, Mount pv-1 in new web, Start new web",
         ),
         (
             "dead-node",
             vec![run(TAINT)],
-            "Force delete db-0, Force detach pv-1 from node-a, \
-             Attach pv-1 to node-b, Mount pv-1 in db-0, Start db-0",
+            "Force delete old db-0, Force detach pv-1 from node-a, \
+             Attach pv-1 to node-b, Mount pv-1 in new db-0, Start new db-0",
         ),
         (
             "dead-node",
@@ -89,7 +94,8 @@ fn a_change_is_played_in_the_order_of_its_steps() {
         (
             "example",
             vec![run("k delete pod db-0 --force")],
-            "Force delete db-0, Mount pv-1 in db-0, Stop old db-0, Unmount pv-1 from old db-0, Start db-0",
+            "Force delete old db-0, Mount pv-1 in new db-0, Stop old db-0, \
+             Unmount pv-1 from old db-0, Start new db-0",
         ),
         // The kubelet that returns completes an ordinary eviction.
         (
@@ -109,6 +115,81 @@ fn a_change_is_played_in_the_order_of_its_steps() {
     ] {
         assert_eq!(captions(&play(start, changes)), expected, "{start}");
     }
+}
+
+#[test]
+fn two_pods_never_share_a_name() {
+    let delete_running = "k delete pod $(k get pods | grep Running | cut -d' ' -f1)";
+    let create = "k create deploy web --image nginx";
+    for (start, lines, expected) in [
+        (
+            "stuck-rollout",
+            &[delete_running][..],
+            "Mount pv-1 in new web, Stop old web, Unmount pv-1 from old web, Start new web",
+        ),
+        (
+            "empty",
+            &[
+                create,
+                "k scale deploy web --replicas 2; sleep 9; k scale deploy web --replicas 3",
+            ],
+            "Start web #1, Start web #2",
+        ),
+        // The replacement is named only as the pod that waits for a node.
+        (
+            "empty",
+            &[create, "k cordon node-a node-b node-c; k delete pods --all"],
+            "Stop old web",
+        ),
+        (
+            "empty",
+            &[
+                "k create deploy web --image nginx --replicas 3",
+                "k scale deploy web --replicas 2; sleep 9; k scale deploy web --replicas 1",
+            ],
+            "Stop web #2, Stop web #1",
+        ),
+        (
+            "empty",
+            &[
+                create,
+                "k delete deploy web; k -n kube-public create deploy web --image nginx",
+            ],
+            "Stop web #1, Start web #2",
+        ),
+        ("empty", &[create, "k delete deploy web"], "Stop web"),
+    ] {
+        let update = play(start, lines.iter().map(|line| run(line)));
+        assert_eq!(captions(&update), expected, "{lines:?}");
+    }
+
+    let update = play("stuck-rollout", [run(delete_running)]);
+    assert_eq!(
+        pod_labels(&update.frames[0].picture),
+        [
+            "old web-… outdated shop:1",
+            "new web-… outdated shop:1",
+            "web-… shop:2"
+        ]
+    );
+}
+
+#[test]
+fn a_japanese_caption_has_spaces_only_around_latin_names() {
+    let mut engine = Engine::default();
+    let lang = "ja".into();
+    engine.open(
+        Opening {
+            lang,
+            ..opening("example")
+        },
+        drop,
+    );
+    let reply = engine.respond(Request::Change(run("k drain node-a")), drop);
+    let Reply::Changed(update) = reply else {
+        panic!("it has opened");
+    };
+    assert_eq!(update.frames[1].caption, "pv-1 を古い db-0 から隠す");
 }
 
 #[test]
@@ -225,15 +306,13 @@ fn the_picture_shows_the_symptom() {
         [("/data".into(), Wire::Connected)]
     );
     for (start, expected) in [
-        ("stuck-rollout", &["web-… old shop:1", "web-… shop:2"][..]),
+        (
+            "stuck-rollout",
+            &["web-… outdated shop:1", "web-… shop:2"][..],
+        ),
         ("move-namespace", &["default/web-…"]),
     ] {
-        let picture = first_screen(start);
-        let names: Vec<_> = pods(&picture)
-            .iter()
-            .map(|pod| visible(&pod.object.label))
-            .collect();
-        assert_eq!(names, expected);
+        assert_eq!(pod_labels(&first_screen(start)), expected);
     }
 }
 
