@@ -188,6 +188,16 @@ test(
   },
 );
 
+test('checks with the same reason give it once', at('maintenance'), async ({ page }) => {
+  await page.getByRole('button', { name: 'Power off hv-1' }).click();
+  await page.locator('.outage', { hasText: 'Quorum is lost' }).waitFor();
+  assert.deepEqual(await page.locator('.failure').allInnerTexts(), [
+    'So far: 1.',
+    'The API is down.',
+  ]);
+  await assertAccessible(page);
+});
+
 const cheats = [
   [
     'typing the orders again',
@@ -287,6 +297,7 @@ test(
     await type(page, TAINT);
     assert.deepEqual([await outcome(page), await checks(page)], ['lost', []]);
     assert.match(await node(page, 'node-a').innerText(), /deleted\s+but still running/);
+    assert.equal(await page.locator('.corrupt .garbled').count(), 2);
     await assertAccessible(page);
   },
 );

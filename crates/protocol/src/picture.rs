@@ -18,8 +18,11 @@ pub struct Picture {
     pub disks: Vec<Disk>,
     /// The lower row, sorted by zone.
     pub machines: Vec<Machine>,
-    /// The state of etcd's quorum, or nothing.
-    pub votes: Vec<Span>,
+    /// The line below them: the state of etcd's quorum, a note that the state of the machines is
+    /// hidden, or nothing.
+    pub legend: Vec<Span>,
+    /// Whether etcd has lost its quorum.
+    pub has_lost_quorum: bool,
     /// The number of pods, nodes and disks for which there is no room. Idle nodes do not count.
     pub omitted: usize,
     /// The switches for each selection.
@@ -72,6 +75,8 @@ pub struct Disk {
     pub name: String,
     /// Whether there is storage behind it.
     pub exists: bool,
+    /// Whether two nodes have written to it at once, or it was detached from a writer.
+    pub is_corrupt: bool,
     /// Whether it is a snapshot.
     pub is_snapshot: bool,
     /// The name of its only file, or else of its directory.
@@ -110,7 +115,8 @@ pub struct Node {
     pub name: String,
     /// Its name, and its status and taints if they are not normal.
     pub object: Object,
-    /// Its state as a machine and as a member of etcd, and what it depends on.
+    /// Its state as a member of etcd and as a machine, what it depends on, and why it cannot take a
+    /// pending pod.
     pub roles: Vec<Vec<Span>>,
     /// Whether it is off, cut off or NotReady.
     pub is_down: bool,

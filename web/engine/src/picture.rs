@@ -7,6 +7,7 @@ mod files;
 mod layout;
 mod nodes;
 mod pods;
+mod scheduling;
 mod switches;
 mod transfers;
 mod wires;
@@ -151,7 +152,8 @@ impl<'a> Painter<'a> {
                 .iter()
                 .map(|machine| self.machine(machine))
                 .collect(),
-            votes: self.votes().unwrap_or_default(),
+            legend: self.legend().unwrap_or_default(),
+            has_lost_quorum: !self.cluster.domains().has_quorum(),
             omitted: self.layout.omitted,
             ..Picture::default()
         }

@@ -301,7 +301,8 @@ impl FailureDomains {
     }
 
     /// Returns whether any API server takes writes.
-    pub(crate) fn has_quorum(&self) -> bool {
+    #[must_use]
+    pub fn has_quorum(&self) -> bool {
         self.etcd().is_none_or(|etcd| etcd.leader().is_some())
     }
 

@@ -105,6 +105,7 @@ impl Painter<'_> {
             }),
             name: heading,
             exists: !is_destroyed,
+            is_corrupt: !is_destroyed && volume.damage().is_some(),
             usage: self.cluster.usage(id).filter(|percent| *percent > 0),
             is_changed: !is_same_object || storage.contents(self.before) != contents,
             ..self.contents(contents)

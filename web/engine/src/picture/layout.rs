@@ -1,6 +1,7 @@
 //! Decides which objects the picture shows, and in which columns.
 
-use super::{blockers, has_ended};
+use super::scheduling::unschedulable_pod;
+use super::{application_pods, blockers, has_ended};
 use std::collections::BTreeSet;
 use tsunagu_model::cluster::{Blocker, Claim, ClaimId, Node, Pod, PodId, Volume, VolumeId, World};
 use tsunagu_model::names::NodeId;
@@ -18,6 +19,8 @@ pub(super) struct Layout<'a> {
     pub(super) hides_machines: bool,
     /// The files that pods had outside PVs, and have just lost.
     pub(super) lost_files: Vec<PodFile<'a>>,
+    /// The first pod that fits on no node.
+    pub(super) unschedulable_pod: Option<(PodId, &'a Pod)>,
     pub(super) storage: Vec<Storage<'a>>,
     /// Sorted by zone.
     pub(super) machines: Vec<Machine<'a>>,
@@ -69,10 +72,11 @@ impl<'a> Layout<'a> {
         cluster: &'a Cluster,
         lost_files: &[PodFile<'a>],
     ) -> Layout<'a> {
-        let hides_machines = session.challenge().hide_machines && !session.progress().is_over();
+        let hides_machines = session.challenge().hide_machines && !reveals_machines(session);
         let mut layout = Layout {
             hides_machines,
             lost_files: Vec::new(),
+            unschedulable_pod: unschedulable_pod(cluster),
             storage: Vec::new(),
             machines: Vec::new(),
             shows_zones: false,
@@ -151,10 +155,16 @@ impl<'a> Layout<'a> {
     ) {
         // An empty cluster has nothing to show but its idle nodes.
         let is_empty = pods.is_empty() && self.storage.is_empty();
+        // Every node is drawn if a pod is unschedulable before or after the change.
+        let ends = [
+            session.before_change().cluster(),
+            session.terminal().cluster(),
+        ];
+        let has_unschedulable_pod = ends.into_iter().any(|end| unschedulable_pod(end).is_some());
         for (id, node) in world.nodes() {
             let mut slots = pod_slots(world, pods, Some(id));
             slots.extend(unused_attachments(world, id, &self.storage, all_pods));
-            if is_empty || !slots.is_empty() || !is_idle(session, id) {
+            if is_empty || has_unschedulable_pod || !slots.is_empty() || !is_idle(session, id) {
                 self.machines.push(Machine {
                     node: Some((id, node)),
                     zone: Some(node.spec.zone.as_ref().map_or("", |zone| zone.as_str())),
@@ -233,6 +243,17 @@ pub(super) fn is_attached(world: &World, volume: VolumeId, node: NodeId) -> bool
     world
         .attachments_of(volume)
         .any(|attachment| attachment.attached_in_backend && attachment.node == node)
+}
+
+/// Returns whether a challenge that hides the state of its machines shows it now: when the challenge
+/// is over, and when the reader has caused an outage that the API server's record would deny.
+fn reveals_machines(session: &Session) -> bool {
+    let (origin, cluster) = (session.origin().cluster(), session.terminal().cluster());
+    let has_stopped_unnoticed = application_pods(cluster).any(|(id, pod)| {
+        let at_start = origin.world().pod(id);
+        pod.ready && !pod.process_running && at_start.is_none_or(|pod| pod.process_running)
+    });
+    session.progress().is_over() || !cluster.domains().has_quorum() || has_stopped_unnoticed
 }
 
 /// Returns a slot for each of the pods that are on a node, or on none.

@@ -20,10 +20,11 @@ impl Painter<'_> {
         }
     }
 
-    /// Returns the state of etcd's quorum, unless the control plane is managed or hidden.
-    pub(super) fn votes(&self) -> Option<Vec<Span>> {
+    /// Says that the state of the machines is hidden, or else gives the state of etcd's quorum.
+    /// Returns `None` for a managed control plane.
+    pub(super) fn legend(&self) -> Option<Vec<Span>> {
         if self.layout.hides_machines {
-            return None;
+            return Some(vec![plain(self.text(Text::ApiViewOnly))]);
         }
         let etcd = self.cluster.domains().etcd()?;
         let votes = etcd.votes();
@@ -33,11 +34,13 @@ impl Painter<'_> {
             ("needed", &votes.needed.to_string()),
         ];
 
-        let mut label = vec![plain(&fill(self.text(Text::Votes), &counts))];
-        if etcd.leader().is_none() {
-            label.push(warning(self.text(Text::NoQuorum)));
-        }
-        Some(label)
+        let votes = plain(&fill(self.text(Text::Votes), &counts));
+        Some(if !self.cluster.domains().has_quorum() {
+            let loss = warning(self.text(Text::NoQuorum));
+            vec![loss, votes, plain(self.text(Text::LastRecorded))]
+        } else {
+            vec![votes]
+        })
     }
 
     fn slot(&self, node: Option<NodeId>, slot: &Slot<'_>) -> picture::Slot {
@@ -74,6 +77,8 @@ impl Painter<'_> {
         // The label says `cordoned` instead.
         let status = status.trim_end_matches(",SchedulingDisabled");
         let mut volumes = self.world.volumes();
+        let mut roles = self.roles(id, node);
+        roles.extend(self.rejection(node));
         picture::Node {
             name: name.into(),
             object: Object {
@@ -81,7 +86,7 @@ impl Painter<'_> {
                 offers: self.offers(&["describe node"], "", name),
                 selects: Some(Selection::Domain(name.into())),
             },
-            roles: self.roles(id, node),
+            roles,
             is_down: status == "NotReady" || !self.seems_up(node),
             is_attached: volumes.any(|(volume, _)| is_attached(self.world, volume, id)),
             is_changed: self.is_node_changed(id, node),
@@ -126,38 +131,38 @@ impl Painter<'_> {
         self.layout.hides_machines || node.is_up()
     }
 
-    /// Returns a line for the state of a machine, if it needs one, and one for each shared domain.
+    /// Returns a line for a machine's member of etcd, one for its state unless that is normal, and
+    /// one for each domain that it shares.
     fn roles(&self, id: NodeId, node: &Node) -> Vec<Vec<Span>> {
         if self.layout.hides_machines {
             return Vec::new();
         }
         let machine = &self.cluster.domains().placement().nodes[id.index()];
-        let state = self.machine_state(&machine.name, node);
-        let shared = machine.domains.values().map(|domain| vec![plain(domain)]);
-        state.into_iter().chain(shared).collect()
-    }
+        let cause = self.cluster.domains().failure(&machine.name, Supply::Power);
+        let member = self.etcd_role(&machine.name, cause.is_some());
+        let state = match cause {
+            Some(cause) if cause == machine.name => Some(self.text(Text::PoweredOff).into()),
+            Some(cause) => Some(fill(self.text(Text::Off), &[("domain", cause)])),
+            None if node.connected || member.is_some() => None,
+            None => Some(self.text(Text::Disconnected).into()),
+        };
+        // Skip the domain that is powered off, because `state` already names it.
+        let shared = machine.domains.values();
+        let shared = shared.filter(|domain| cause != Some(domain.as_str()));
 
-    /// Says that a machine is off, or else its role in etcd, or else that it is cut off.
-    fn machine_state(&self, name: &str, node: &Node) -> Option<Vec<Span>> {
-        match self.cluster.domains().failure(name, Supply::Power) {
-            Some(cause) if cause == name => Some(vec![warning(self.text(Text::PoweredOff))]),
-            Some(cause) => {
-                let text = fill(self.text(Text::Off), &[("domain", cause)]);
-                Some(vec![warning(&text)])
-            }
-            None => match self.etcd_role(name) {
-                Some(role) => Some(vec![plain("etcd"), role]),
-                None if node.connected => None,
-                None => Some(vec![warning(self.text(Text::Disconnected))]),
-            },
-        }
+        let member = member.map(|role| vec![plain("etcd"), role]);
+        let state = state.map(|state| vec![warning(&state)]);
+        let shared = shared.map(|domain| vec![plain(domain)]);
+        member.into_iter().chain(state).chain(shared).collect()
     }
 
     /// Returns `None` if the machine with this name has no member of etcd.
-    fn etcd_role(&self, name: &str) -> Option<Span> {
+    fn etcd_role(&self, name: &str, is_off: bool) -> Option<Span> {
         let etcd = self.cluster.domains().etcd()?;
         let member = etcd.member_named(name).ok()?;
-        Some(if !etcd.endpoint(member).writes {
+        Some(if is_off {
+            warning(self.text(Text::MemberDown))
+        } else if !etcd.endpoint(member).writes {
             warning(self.text(Text::NoLeader))
         } else if etcd.leader() == Some(member) {
             Span::Name(self.text(Text::Leader).into())

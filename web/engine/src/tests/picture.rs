@@ -1,7 +1,7 @@
 //! The steps that a change plays, and what the picture shows and leaves out.
 
 use super::*;
-use tsunagu_protocol::picture::{Disk, Look, Picture, Pod, Span, Transfer, Wire};
+use tsunagu_protocol::picture::{Disk, Look, Machine, Picture, Pod, Span, Transfer, Wire};
 
 const TAINT: &str = "kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute";
 
@@ -50,6 +50,17 @@ fn visible(label: &[Span]) -> String {
 fn pod_labels(picture: &Picture) -> Vec<String> {
     let pods = pods(picture).into_iter();
     pods.map(|pod| visible(&pod.object.label)).collect()
+}
+
+/// Returns the zone, the name and the roles of each node.
+fn node_roles(picture: &Picture) -> Vec<String> {
+    let describe = |machine: &Machine| {
+        let node = machine.node.as_ref()?;
+        let roles = Vec::from_iter(node.roles.iter().map(|role| visible(role)));
+        let zone = visible(&machine.zone.label);
+        Some(format!("{zone} {}: {}", node.name, roles.join(", ")))
+    };
+    picture.machines.iter().filter_map(describe).collect()
 }
 
 #[test]
@@ -190,6 +201,74 @@ fn a_japanese_caption_has_spaces_only_around_latin_names() {
         panic!("it has opened");
     };
     assert_eq!(update.frames[1].caption, "pv-1 を古い db-0 から隠す");
+}
+
+#[test]
+fn a_disk_is_corrupt_from_the_step_that_takes_it_from_its_writer() {
+    let corrupt_frames = |start| {
+        let update = play(start, [run(TAINT)]);
+        let pictures = update.frames.iter().map(|frame| &frame.picture);
+        Vec::from_iter(pictures.map(|picture| picture.disks[0].is_corrupt))
+    };
+    assert_eq!(
+        corrupt_frames("partitioned-node"),
+        [false, false, true, true, true]
+    );
+    assert_eq!(corrupt_frames("dead-node"), [false; 5]);
+}
+
+#[test]
+fn an_unschedulable_pod_comes_with_the_nodes_that_cannot_take_it() {
+    assert_eq!(
+        node_roles(&first_screen("wrong-zone")),
+        [
+            "zone-1 node-a: ✕ not selected by web",
+            "zone-1 node-b: ✕ not selected by web",
+            "zone-2 node-c: ✕ cannot reach pv-1"
+        ]
+    );
+    let drained = play("example", [run("k cordon node-b; k drain node-a")]);
+    assert_eq!(
+        node_roles(&drained.view.picture),
+        [
+            "zone-1 node-a: ✕ cannot take pending db-0",
+            "zone-1 node-b: ✕ cannot take pending db-0",
+            "zone-2 node-c: ✕ cannot reach pv-1"
+        ]
+    );
+    let drained = play("maintenance", [run("k drain worker-b")]);
+    assert_eq!(
+        node_roles(&drained.view.picture)[3],
+        "site-b cp-3: ✕ has a taint"
+    );
+    // No node is to blame for an unbound PVC.
+    assert!(node_roles(&first_screen("pending-pvc")).is_empty());
+}
+
+#[test]
+fn an_outage_reveals_the_machines_that_a_challenge_hides() {
+    let after = |line| play("maintenance", [run(line)]).view.picture.clone();
+    let lost = after("sim power-off hv-1");
+    assert!(lost.has_lost_quorum);
+    assert_eq!(
+        node_roles(&lost),
+        [
+            "site-a · your shell cp-1: etcd down, off with hv-1",
+            "site-a · your shell cp-2: etcd down, off with hv-1",
+            "site-a · your shell worker-a: hv-2",
+            "site-b cp-3: etcd no leader, hv-3",
+            "site-b worker-b: hv-4"
+        ]
+    );
+    let stopped = after("sim power-off hv-4");
+    assert_eq!(
+        visible(&pods(&stopped)[0].status),
+        "listed as Running but stopped"
+    );
+
+    let kept = after("sim power-off hv-3");
+    assert!(!kept.has_lost_quorum && visible(&kept.legend).contains("Kubernetes knows"));
+    assert_eq!(node_roles(&kept)[3], "site-b cp-3: ");
 }
 
 #[test]

@@ -37,8 +37,8 @@ impl Canvas<'_> {
                     <div class="wires" aria-hidden="true">{ wires(picture) }</div>
                 }
                 <div class="areas" data-columns={total_columns(&picture.machines).to_string()}>{ for zones.map(|zone| self.zone(zone)) }</div>
-                <p class="legend">
-                    if !picture.votes.is_empty() { <span class="votes">{ label(&picture.votes) }</span> }
+                <p class={classes!("legend", picture.has_lost_quorum.then_some("outage"))}>
+                    if !picture.legend.is_empty() { <span>{ label(&picture.legend) }</span> }
                     if picture.omitted > 0 { <span class="omitted">{ omitted }</span> }
                 </p>
             </div>
@@ -124,17 +124,12 @@ impl Canvas<'_> {
     }
 
     fn disk(&self, disk: &Disk) -> Html {
-        let (name, mut file) = (
-            AttrValue::from(disk.name.clone()),
-            File::new(disk.title.clone()),
-        );
-        for line in &disk.lines {
-            file.append(Writer(0), line.clone());
-        }
+        let (name, file) = (AttrValue::from(disk.name.clone()), shown_file(disk));
         let class = classes!(
             "storage",
             disk.is_snapshot.then_some("snapshot"),
             disk.is_listing.then_some("listing"),
+            disk.is_corrupt.then_some("corrupt"),
             disk.is_active.then_some("active"),
         );
         html! {
@@ -171,6 +166,19 @@ fn wires(picture: &Picture) -> Html {
         }
     };
     layout::wires(picture).into_iter().map(wire).collect()
+}
+
+/// Returns the file that a disk shows. Two garbled lines are appended if the disk is corrupt.
+fn shown_file(disk: &Disk) -> File {
+    let mut file = File::new(disk.title.clone());
+    for line in &disk.lines {
+        file.append(Writer(0), line.clone());
+    }
+    if disk.is_corrupt {
+        let ends = [disk.lines.first(), disk.lines.last()];
+        file.append_garbled(ends.map(|line| (Writer(0), line.cloned().unwrap_or_default())));
+    }
+    file
 }
 
 fn pod_file(file: &PodFile) -> Html {
