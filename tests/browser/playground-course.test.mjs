@@ -78,10 +78,10 @@ async function followSteps(page, press = it => it.click()) {
   return places;
 }
 
-/** Taps a control, and asserts that this moves no pane and raises no keyboard. */
+/** Taps a control, and asserts that this leaves the terminal in place and raises no keyboard. */
 async function tapInPlace(control) {
   const page = control.page();
-  const panes = page.locator('.figure-header, .cluster, .console, .prompt');
+  const panes = page.locator('.figure-header, .console, .prompt');
   const boxes = () => panes.evaluateAll(all => all.map(it => it.getBoundingClientRect().toJSON()));
   const before = await boxes();
   // A quicker tap would count as the second of a double tap.
@@ -197,6 +197,19 @@ test('checks with the same reason give it once', at('maintenance'), async ({ pag
   ]);
   await assertAccessible(page);
 });
+
+test(
+  'a phone scrolls a long task to the checks that have changed',
+  { ...at('maintenance'), ...phone },
+  async ({ page }) => {
+    await page.getByRole('button', { name: 'Power off hv-4' }).tap();
+    const reason = await page.getByText('The database has stopped.').elementHandle();
+    await page.waitForFunction(reason => {
+      const { x, y } = reason.getClientRects()[0];
+      return document.elementFromPoint(x + 4, y + 4) === reason;
+    }, reason);
+  },
+);
 
 const cheats = [
   [

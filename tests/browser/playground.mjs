@@ -2,7 +2,7 @@
 import { deflateSync } from 'node:zlib';
 
 export const url = '/page/en/playground/';
-/** With motion, each change takes two seconds. `playground-steps.test.mjs` turns it on. */
+/** With motion, a change takes several seconds. `playground-steps.test.mjs` turns it on. */
 const still = { reducedMotion: 'reduce' };
 export const laptop = { ...still, viewport: { width: 1366, height: 650 } };
 export const phone = {
@@ -62,7 +62,9 @@ export async function clippedParts() {
   const isClipped = part =>
     part.scrollWidth > part.clientWidth + 1 ||
     (part.matches('.viewport') && part.scrollHeight > part.clientHeight + 1);
-  return [...root.querySelectorAll('.viewport, .file-disk > b, .listing li, .pod-name, .pvc')]
+  return [
+    ...root.querySelectorAll('.viewport, .shown :is(.file-disk > b, .listing li, .pod-name, .pvc)'),
+  ]
     .filter(isClipped)
     .map(part => part.className || part.textContent);
 }

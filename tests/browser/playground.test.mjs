@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { assertAccessible, assertFitsViewport } from './accessibility.mjs';
-import { ready, repoPath, sample, site, test } from './harness.mjs';
+import { distribute, ready, repoPath, sample, site, test } from './harness.mjs';
 import {
   SETTLED,
   at,
@@ -358,6 +358,7 @@ test(
   'a long command stays inside the terminal of a phone',
   { ...phone, url: `${url}#dead-node` },
   async ({ page }) => {
+    await type(page, 'ls');
     const terminal = await page.locator('.console').boundingBox();
     await prompt(page).fill('kubectl get pods '.repeat(20));
     await settled(page);
@@ -370,16 +371,44 @@ test(
 const starts = readdirSync(repoPath('crates/playground/challenges')).map(it =>
   it.replace('.yaml', ''),
 );
-for (const [lang, device] of [
-  ['en', laptop],
-  ['ja', phone],
-])
-  for (const name of sample(starts, 8))
+
+/** Runs in the page. Returns the texts that are drawn smaller than 11 px. */
+function smallTexts() {
+  const canvas = document.querySelector('.canvas');
+  const scale = Number(getComputedStyle(canvas).scale);
+  const size = element =>
+    parseFloat(getComputedStyle(element).fontSize) * (canvas.contains(element) ? scale : 1);
+  const hasText = element =>
+    [...element.childNodes].some(it => it instanceof Text && it.data.trim());
+  return [...document.querySelectorAll('.playground *')]
+    .filter(element => element.checkVisibility() && hasText(element) && size(element) < 11)
+    .map(element => element.textContent);
+}
+
+/** Runs in the page. Returns whether the task is cut off in its description, or without need. */
+function isTaskCutOff() {
+  const [task, output] = ['.task', '.output'].map(it => document.querySelector(it));
+  if (!task || task.scrollHeight <= task.clientHeight + 1) return false;
+  const bottom = element => element.getBoundingClientRect().bottom;
+  const isAboveOutput = output.getBoundingClientRect().top > bottom(task);
+  return isAboveOutput || bottom(task.querySelector('p')) > bottom(task);
+}
+
+// These have the most to draw, so every run has them.
+const crowded = ['wrong-zone', 'resume-agent', 'maintenance', 'lost-site'];
+const screens = ['en', 'ja'].flatMap(lang => [laptop, phone].map(device => [lang, device]));
+for (const [[lang, device], names] of distribute(
+  [...new Set([...crowded, ...sample(starts, 4)])],
+  screens,
+))
+  for (const name of names)
     test(
-      `the picture of ${name} is whole at ${device.viewport.width} px`,
+      `the first screen of ${name} is whole and legible in ${lang} at ${device.viewport.width} px`,
       { ...device, url: `/page/${lang}/playground/#${name}` },
       async ({ page }) => {
         assert.deepEqual(await clipped(page), []);
+        assert.deepEqual(await page.evaluate(smallTexts), []);
+        assert.equal(await page.evaluate(isTaskCutOff), false);
       },
     );
 
@@ -409,6 +438,11 @@ for (const [device, options] of Object.entries({ laptop, phone }))
     },
   );
 
+test('the picture on the front page is whole', { ...phone, url: '/page/en/' }, async ({ page }) => {
+  await page.locator('.showcase .viewport').scrollIntoViewIfNeeded();
+  assert.deepEqual(await clipped(page), []);
+});
+
 test('the picture grows with the window', free, async ({ page }) => {
   const widths = [];
   for (const [width, height] of [
@@ -426,13 +460,13 @@ test('the picture grows with the window', free, async ({ page }) => {
 });
 
 test(
-  'a phone draws what is stuck and what has changed',
-  { ...phone, url: `${url}#lost-site` },
+  'a phone draws what has data and what has changed',
+  { ...phone, url: `${url}#resume-agent` },
   async ({ page }) => {
     await page.locator('.omitted').waitFor();
-    assert.equal(await node(page, 'worker-a').count(), 0);
-    await type(page, 'kubectl cordon worker-a');
-    await assertInView(page, '[aria-label="worker-a"]', '.pod', '.prompt');
+    assert.equal(await node(page, 'node-b').count(), 0);
+    await type(page, 'kubectl cordon node-c');
+    await assertInView(page, '[aria-label="node-c"]', '.pod:has(.pod-file)', '.prompt');
   },
 );
 
@@ -457,6 +491,10 @@ test(
     await node(page, 'cp-1').click();
     assert.deepEqual(await switches(), ['cp-1 power false', 'hv-1 power false']);
     await assertAccessible(page);
+
+    // The next challenge starts without a selection, and so with its own switches.
+    await open(page, 'Which machines can be switched off?');
+    assert.equal(await page.locator('.switches button').count(), 4);
   },
 );
 

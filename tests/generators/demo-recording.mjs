@@ -8,8 +8,8 @@ import { saveWithPalette } from './ffmpeg.mjs';
 
 const FRAMES_PER_SECOND = 20;
 const FRAMES_PER_MOVE = 16;
-/** How long the playground shows each of six steps. */
-const STEP_MS = 400;
+/** How long the playground shows each step. */
+const STEP_MS = 800;
 
 // Screenshots do not include the mouse pointer, so the page draws one. It has a ring while pressed.
 const pointer = `

@@ -84,7 +84,7 @@ pub(crate) fn message(state: &State) -> Option<Message<'_>> {
 }
 
 fn intro_message(state: &State) -> Message<'_> {
-    let is_deleting = state.playback.holds_progress();
+    let is_deleting = state.playback.delays_progress();
     // Only the deletion gives the introduction any steps.
     if is_deleting || state.work.steps.is_empty() {
         let delete = (

@@ -31,7 +31,7 @@ use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::{Task, Update, View};
 use tsunagu_ui::components::Prerendered;
-use web_sys::HtmlTextAreaElement;
+use web_sys::{Element, HtmlTextAreaElement};
 use workbench::Workbench;
 use yew::prelude::*;
 
@@ -121,6 +121,12 @@ fn on_first_click(action: Action, dispatch: &Callback<Action>) -> Callback<Mouse
 /// Returns whether a click is a single one, the first of several, or made with the keyboard.
 fn is_first_click(event: &MouseEvent) -> bool {
     event.detail() < 2
+}
+
+/// Returns whether the target of an event matches a selector, or is inside an element that does.
+fn is_inside(event: &Event, selector: &str) -> bool {
+    let target: Element = event.target_unchecked_into();
+    matches!(target.closest(selector), Ok(Some(_)))
 }
 
 /// Gives a text area a text, unless it has that already. Returns whether it has changed.

@@ -8,25 +8,28 @@ mod fit;
 mod layout;
 
 use crate::state::{Action, Playback};
+use crate::steps::Steps;
 use crate::text::Text;
-use crate::{ByAddress, steps};
-use canvas::Canvas;
+use crate::{ByAddress, is_inside};
+use canvas::{Canvas, Controls};
+use layout::Layout;
 use std::rc::Rc;
 use tsunagu_figures::figure::motion::{Cue, Direction, Motion, Token};
 use tsunagu_i18n::Lang;
-use tsunagu_protocol::picture::{self, Transfer};
+use tsunagu_protocol::picture::{self, Frame, Transfer};
 use tsunagu_protocol::{Input, View};
 use tsunagu_ui::components::{Button, Switch};
 use yew::prelude::*;
 
-/// The width that a column needs at the smallest scale, in pixels.
-const COLUMN_WIDTH: usize = 90;
+/// The width that a column needs at scale 1, in pixels: its minimum in `picture.css`, and a share
+/// of the padding.
+const COLUMN_WIDTH: usize = 104;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct PictureProps {
     pub(crate) lang: Lang,
     pub(crate) view: ByAddress<View>,
-    /// While it plays, its frame is drawn in place of the view's picture.
+    /// Its frame, if it shows one, is drawn in place of the view's picture.
     pub(crate) playback: Playback,
     /// Without it, the picture has no controls.
     #[prop_or_default]
@@ -42,33 +45,77 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
         ref dispatch,
     } = *props;
     let (viewport, selection) = (use_node_ref(), use_state(|| None));
-    let width = fit::use_fit(&viewport, playback.is_playing());
+    let width = fit::use_fit(&viewport, playback);
+    let limit = width.map_or(usize::MAX, |width| (width / COLUMN_WIDTH).max(2));
     let shown = playback
         .frame()
         .map_or(&view.picture, |frame| &frame.picture);
-    let mut picture = shown.clone();
-    if let Some(width) = width {
-        layout::narrow(&mut picture, (width / COLUMN_WIDTH).max(2));
-    }
-    let cues: Rc<[Cue]> = picture.transfers.iter().map(cue).collect();
+    let cues: Rc<[Cue]> = shown.transfers.iter().map(cue).collect();
     let mut switches = view.picture.switches.iter();
     let switches = switches.find(|(selected, _)| *selected == *selection);
     let switches = switches.into_iter().flat_map(|(_, switches)| switches);
     let canvas = Canvas {
-        selection,
-        dispatch,
+        controls: dispatch.as_ref().map(|dispatch| Controls {
+            selection,
+            dispatch,
+        }),
         lang,
     };
+    // After a click on a step or on its frame, the keys still go to the prompt.
+    let (has_frame, on_action) = (
+        playback.frame().is_some(),
+        dispatch.clone().unwrap_or_default(),
+    );
+    let onclick = move |event: MouseEvent| {
+        let is_pointer = event.detail() > 0;
+        if is_pointer && (has_frame || is_inside(&event, ".steps button")) {
+            on_action.emit(Action::FocusPrompt);
+        }
+    };
     html! {
-        <div class="cluster" role="group" aria-label={Text::Picture.text(lang)}>
+        <div {onclick} class={classes!("cluster", playback.shows_past().then_some("past"))} role="group" aria-label={Text::Picture.text(lang)}>
             <div class="viewport" ref={viewport}>
-                { canvas.draw(&picture) }
+                <div class="canvas">
+                    <div class="rows">
+                        <div class="shown">{ canvas.draw(&Layout::new(shown, limit)) }</div>
+                        if playback.frame().is_some() {
+                            <Spacers {lang} view={view.clone()} frames={playback.frames.clone()} {limit} />
+                        }
+                    </div>
+                </div>
                 <Motion run={std::ptr::from_ref(shown).addr()} {cues} />
             </div>
             if let Some(dispatch) = dispatch {
                 <div class="switches">{ for switches.map(|it| switch(it, dispatch)) }</div>
             }
-            { steps::captions(view, playback, dispatch.as_ref(), lang) }
+            <Steps {lang} view={view.clone()} playback={playback.clone()} dispatch={dispatch.clone()} />
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct SpacersProps {
+    lang: Lang,
+    view: ByAddress<View>,
+    frames: Rc<[Frame]>,
+    /// The number of columns.
+    limit: usize,
+}
+
+/// Invisible copies of every frame and of the present, in the rows of the picture that is shown.
+/// Each row then has the size of its largest version, so nothing moves or is scaled between frames.
+#[component]
+fn Spacers(props: &SpacersProps) -> Html {
+    let canvas = Canvas {
+        controls: None,
+        lang: props.lang,
+    };
+    let frames = props.frames.iter().map(|frame| &frame.picture);
+    html! {
+        <div class="spacers">
+            for picture in frames.chain([&props.view.picture]) {
+                { canvas.draw(&Layout::new(picture, props.limit)) }
+            }
         </div>
     }
 }

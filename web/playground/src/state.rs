@@ -10,7 +10,7 @@ mod signals;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-pub(crate) use playback::Playback;
+pub(crate) use playback::{Playback, Position};
 pub(crate) use queue::Engine;
 pub(crate) use signals::Signal;
 
@@ -131,8 +131,14 @@ pub(crate) enum Action {
     /// Plays the last change again.
     Replay,
     /// The frame that is shown has had its time.
-    NextFrame,
+    PlayNextFrame,
+    /// Shows the present, unless a frame is held.
     SkipPlayback,
+    /// Shows the frame with this index until the next input.
+    HoldFrame(usize),
+    HoldPreviousFrame,
+    HoldNextFrame,
+    ShowPresent,
 
     /// The text at the prompt has changed.
     Type(String),
@@ -162,6 +168,21 @@ pub(crate) enum Action {
 impl Action {
     pub(crate) fn input(input: Input) -> Action {
         Action::Change(Change::Input(input))
+    }
+
+    /// Returns whether the reader types, or operates something that applies to the present.
+    fn leaves_held_frame(&self) -> bool {
+        matches!(
+            self,
+            Action::Change(_)
+                | Action::Type(_)
+                | Action::Fill(_)
+                | Action::Edit(..)
+                | Action::Replace(..)
+                | Action::Describe(..)
+                | Action::Offer(_)
+                | Action::Toggle(_)
+        )
     }
 }
 
@@ -253,6 +274,9 @@ impl State {
     }
 
     fn apply(&mut self, action: Action, cx: &mut Context<'_>) {
+        if self.playback.is_held() && action.leaves_held_frame() {
+            self.end_playback();
+        }
         match action {
             Action::Open(props) => self.open(props, cx),
             Action::Choose(link) => self.choose(link, cx),
@@ -272,12 +296,13 @@ impl State {
             Action::Saved(is_saved) => self.is_saved = is_saved,
             Action::UseHint => self.use_hint(cx),
 
-            Action::Replay => self.playback.position = Some(0),
-            Action::NextFrame => match self.playback.next_position() {
-                None => self.end_playback(),
-                next => self.playback.position = next,
-            },
-            Action::SkipPlayback => self.end_playback(),
+            Action::Replay => self.playback.position = Position::Playing(0),
+            Action::PlayNextFrame => self.go_to(self.playback.next_index(), Position::Playing),
+            Action::HoldFrame(index) => self.playback.position = Position::Held(index),
+            Action::HoldPreviousFrame => self.go_to(self.playback.previous_index(), Position::Held),
+            Action::HoldNextFrame => self.go_to(self.playback.next_index(), Position::Held),
+            Action::SkipPlayback if self.playback.is_held() => {}
+            Action::SkipPlayback | Action::ShowPresent => self.end_playback(),
 
             Action::Type(line) => self.type_line(line, cx),
             Action::Fill(line) => self.fill(line, cx),
@@ -342,9 +367,9 @@ impl State {
             self.end_playback();
         } else if self.view.is_occupied {
             // Only the reader knows whether it is meant for the program that has the terminal.
-            self.fill(line, cx);
+            self.apply(Action::Fill(line), cx);
         } else {
-            self.change(Change::Input(Input::Run(line)), cx);
+            self.apply(Action::input(Input::Run(line)), cx);
         }
         self.focus_with_mouse(Field::Prompt, cx);
     }
@@ -354,9 +379,17 @@ impl State {
         self.save(cx);
     }
 
+    /// Plays or holds the frame with this index. Without one, shows the present.
+    fn go_to(&mut self, index: Option<usize>, position: fn(usize) -> Position) {
+        match index {
+            Some(index) => self.playback.position = position(index),
+            None => self.end_playback(),
+        }
+    }
+
     /// Shows the current state, and what it means for the task.
     fn end_playback(&mut self) {
-        self.playback.position = None;
+        self.playback.position = Position::Present;
         let Some(before) = self.playback.earlier_progress.take() else {
             return;
         };
@@ -453,7 +486,7 @@ impl State {
 
     /// Returns whether the step that a guided challenge shows may have been taken already.
     pub(crate) fn is_step_taken(&self) -> bool {
-        self.task.is_guided && (self.playback.holds_progress() || self.queue.has_input())
+        self.task.is_guided && (self.playback.delays_progress() || self.queue.has_input())
     }
 
     /// Returns whether a wide screen shows more of the editor than the names of its files.

@@ -1,79 +1,172 @@
-//! The steps of the last change, as captions below the picture, and the timer that plays them.
+//! The steps of the last change: their captions below the picture, and the timer and the keys that
+//! go through them.
 
-use crate::PaneProps;
-use crate::state::{Action, Playback};
+use crate::state::{Action, Playback, Position, State};
 use crate::text::Text;
+use crate::{ByAddress, PaneProps, is_inside, on_first_click};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;
-use std::cmp::Ordering;
 use tsunagu_i18n::Lang;
-use tsunagu_protocol::picture::Frame;
 use tsunagu_protocol::{Change, View};
 use tsunagu_ui::components::{Button, Icon, Shape};
+use tsunagu_ui::unbroken;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// How long a change is played, in milliseconds.
-const DURATION: u32 = 2_400;
-/// How long one of its frames is shown at most.
-const LONGEST_FRAME: u32 = 600;
+/// How long each frame is played, in milliseconds.
+const FRAME_TIME: u32 = 800;
 
-/// Goes from one frame to the next. Any key goes to the end, and still does what it otherwise does.
+/// Goes from one frame to the next. Any key that has not held a frame goes to the end, and still
+/// does what it otherwise does.
 #[hook]
 pub(crate) fn use_playback(pane: &PaneProps) {
     let Playback {
         frames, position, ..
     } = &pane.state.playback;
-    let frame_time = LONGEST_FRAME.min(DURATION / frames.len().max(1) as u32);
     let dispatch = pane.dispatch.clone();
     use_effect_with((*position, frames.clone()), move |(position, _)| {
-        let listeners = position.map(|_| {
+        let listeners = matches!(position, Position::Playing(_)).then(|| {
             let skip = dispatch.reform(|()| Action::SkipPlayback);
-            let timer = Timeout::new(frame_time, move || dispatch.emit(Action::NextFrame));
-            (
-                timer,
-                EventListener::new(&window(), "keydown", move |_| skip.emit(())),
-            )
+            let keys = EventListener::new(&window(), "keydown", move |_| skip.emit(()));
+            let timer = Timeout::new(FRAME_TIME, move || dispatch.emit(Action::PlayNextFrame));
+            (keys, timer)
         });
         move || drop(listeners)
     });
 }
 
-/// Lists the steps, and then the one that is waiting. Those ahead keep their room, so that nothing
-/// moves as they appear. Without `dispatch`, there are no controls.
-pub(crate) fn captions(
-    view: &View,
-    playback: &Playback,
-    dispatch: Option<&Callback<Action>>,
-    lang: Lang,
-) -> Html {
-    let caption = |(index, frame): (usize, &Frame)| {
-        let order = playback.position.map(|position| index.cmp(&position));
-        let class = (order == Some(Ordering::Greater)).then_some("ahead");
-        let current = (order == Some(Ordering::Equal)).then_some("step");
-        html! { <li {class} aria-current={current}>{ &frame.caption }</li> }
+/// Returns what a key in the playground does to the steps. The arrow keys work below the picture,
+/// and at the prompt unless they move its cursor. Esc leaves a frame that is held.
+pub(crate) fn key_action(event: &KeyboardEvent, state: &State) -> Option<Action> {
+    // Alt-← belongs to the browser, for example.
+    if event.default_prevented() || event.alt_key() || event.ctrl_key() || event.meta_key() {
+        return None;
+    }
+    let is_prompt_free = state.work.line.is_empty() || state.playback.is_held();
+    let is_at_free_prompt = is_prompt_free && is_inside(event, ".prompt");
+    let can_step =
+        !state.playback.frames.is_empty() && (is_at_free_prompt || is_inside(event, ".steps"));
+    match event.key().as_str() {
+        "Escape" if state.playback.is_held() => Some(Action::ShowPresent),
+        "ArrowLeft" if can_step => Some(Action::HoldPreviousFrame),
+        "ArrowRight" if can_step => Some(Action::HoldNextFrame),
+        _ => None,
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct StepsProps {
+    pub(crate) lang: Lang,
+    pub(crate) view: ByAddress<View>,
+    pub(crate) playback: Playback,
+    /// Without it, the steps are only listed.
+    pub(crate) dispatch: Option<Callback<Action>>,
+}
+
+/// The caption of what the picture shows, above the list of all steps.
+#[component]
+pub(crate) fn Steps(props: &StepsProps) -> Html {
+    let (playback, list) = (&props.playback, use_node_ref());
+    use_effect_with((playback.index(), list.clone()), |(_, list)| {
+        focus_current_step(list);
+    });
+
+    // These keys press a button. Skipping the playback first would change what that button does.
+    let onkeydown = |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Enter" | " ") {
+            event.stop_propagation();
+        }
     };
-    let ahead = playback.is_playing().then_some("ahead");
     html! {
-        <div class="steps">
-            <ol aria-label={Text::Steps.text(lang)} aria-live="polite">
-                { for playback.frames.iter().enumerate().map(caption) }
-                if let Some(step) = &view.awaited_step {
-                    <li class={classes!("awaited", ahead)}><Icon shape={Shape::Clock} />{ step }</li>
-                }
-            </ol>
-            if let Some(dispatch) = dispatch {
-                if view.can_skip_ahead {
-                    <Button action="skip-ahead" suggested={view.improves_with_time} onclick={dispatch.reform(|()| Action::Change(Change::SkipAhead))}>
-                        { Text::SkipAhead.text(lang) }
-                    </Button>
-                }
-                if !playback.frames.is_empty() {
-                    <Button action="replay" aria_label={Text::Replay.text(lang)} onclick={dispatch.reform(|()| Action::Replay)}>
-                        <Icon shape={Shape::Play} />
-                    </Button>
-                }
+        <div class="steps" {onkeydown}>
+            if let Some(dispatch) = &props.dispatch {
+                <div class="current">
+                    <p aria-live="polite">{ current_caption(props) }</p>
+                    { controls(props, dispatch) }
+                </div>
             }
+            <ol aria-label={Text::Steps.text(props.lang)} aria-live="polite" ref={list}>
+                { for (0..playback.frames.len()).map(|index| step(props, index)) }
+            </ol>
         </div>
     }
+}
+
+/// Names the step of the frame that is shown or, in the present, the step that is waiting.
+fn current_caption(props: &StepsProps) -> Html {
+    let (playback, lang) = (&props.playback, props.lang);
+    if let Some(frame) = playback.frame() {
+        // While the steps play, a screen reader hears them from the list.
+        html! {
+            <strong aria-hidden={playback.is_playing().then_some("true")}>
+                if playback.shows_past() { <small>{ Text::Earlier.text(lang) }</small> }
+                { unbroken(&frame.caption) }
+            </strong>
+        }
+    } else if let Some(step) = &props.view.awaited_step {
+        html! { <span class="awaited"><Icon shape={Shape::Clock} />{ unbroken(step) }</span> }
+    } else {
+        html! { if !playback.frames.is_empty() { <span>{ Text::HowToHold.text(lang) }</span> } }
+    }
+}
+
+fn controls(props: &StepsProps, dispatch: &Callback<Action>) -> Html {
+    let (view, playback, lang) = (&props.view, &props.playback, props.lang);
+    let is_present = playback.position == Position::Present;
+    // One button has both jobs, so that it keeps the focus.
+    let (name, action, label) = if is_present {
+        ("replay", Action::Replay, Text::Replay)
+    } else {
+        ("show-present", Action::ShowPresent, Text::ShowPresent)
+    };
+    html! {
+        <>
+            if view.can_skip_ahead {
+                <Button action="skip-ahead" suggested={view.improves_with_time} onclick={dispatch.reform(|()| Action::Change(Change::SkipAhead))}>
+                    { Text::SkipAhead.text(lang) }
+                </Button>
+            }
+            if !playback.frames.is_empty() {
+                <button type="button" class="button" data-action={name} onclick={on_first_click(action, dispatch)}>
+                    { label.text(lang) }
+                </button>
+            }
+        </>
+    }
+}
+
+/// Renders one item of the list. A step that is still to be played keeps its room, so that nothing
+/// moves when it appears.
+fn step(props: &StepsProps, index: usize) -> Html {
+    let playback = &props.playback;
+    let caption = &playback.frames[index].caption;
+    let is_ahead = matches!(playback.position, Position::Playing(shown) if shown < index);
+    let current = (playback.index() == Some(index)).then_some("step");
+    // The list is one tab stop.
+    let tabindex = if playback.index().unwrap_or(0) == index {
+        "0"
+    } else {
+        "-1"
+    };
+    html! {
+        <li class={classes!(is_ahead.then_some("ahead"))}>
+            if let Some(dispatch) = &props.dispatch {
+                <button type="button" aria-current={current} {tabindex} onclick={dispatch.reform(move |_| Action::HoldFrame(index))}>
+                    <span>{ caption }</span>
+                </button>
+            } else {
+                <span aria-current={current}>{ caption }</span>
+            }
+        </li>
+    }
+}
+
+/// Moves the focus along with the frame, if it is in the list.
+fn focus_current_step(list: &NodeRef) -> Option<()> {
+    let list = list.cast::<Element>()?;
+    list.query_selector(":focus").ok()??;
+    let current = list.query_selector("[aria-current]").ok()??;
+    current.unchecked_into::<HtmlElement>().focus().ok()
 }

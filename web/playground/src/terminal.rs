@@ -4,7 +4,7 @@ use crate::answer::Answer;
 use crate::prompt::Prompt;
 use crate::state::Action;
 use crate::text::Text;
-use crate::{ByAddress, PaneProps};
+use crate::{ByAddress, PaneProps, is_inside};
 use gloo::utils::window;
 use js_sys::Function;
 
@@ -48,35 +48,21 @@ pub(crate) fn Terminal(props: &PaneProps) -> Html {
         },
     );
 
-    let focus = move |input: &NodeRef| input.cast::<HtmlElement>().map(|it| it.focus());
     // A click that ends a selection must not clear it.
     let onclick = {
         let input = input.clone();
         move |event: MouseEvent| {
             let selection = window().get_selection().ok().flatten();
-            let control = event
-                .target_unchecked_into::<Element>()
-                .closest("button, textarea, .more");
             if selection.is_none_or(|it| it.to_string().length() == 0)
-                && matches!(control, Ok(None))
+                && !is_inside(&event, "button, textarea, .more")
             {
-                focus(&input);
-            }
-        }
-    };
-    // Typing in the output goes to the prompt.
-    let onkeydown = {
-        let input = input.clone();
-        move |event: KeyboardEvent| {
-            let key = event.key();
-            if key.chars().count() == 1 && key != " " && !event.ctrl_key() && !event.meta_key() {
-                focus(&input);
+                input.cast::<HtmlElement>().map(|it| it.focus());
             }
         }
     };
     html! {
         <div class="console" {onclick}>
-            <div class="output" role="log" aria-label={Text::Output.text(lang)} tabindex="0" ref={log} {onkeydown}>
+            <div class="output" role="log" aria-label={Text::Output.text(lang)} tabindex="0" ref={log}>
                 if is_whole {
                     <p>{ Text::Welcome.text(lang) }<span class="keys">{ Text::PromptKeys.text(lang) }</span></p>
                 }

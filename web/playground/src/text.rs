@@ -123,7 +123,10 @@ tsunagu_i18n::texts! {
         CauseField: "原因 (解決後に表示)", "Cause (shown at the end)";
 
         Steps: "クラスターで起きたこと", "What the cluster has done";
-        Replay: "もう一度再生する", "Play it again";
+        HowToHold: "番号を押すと、その場面で止まる。", "Select a step to pause the picture there.";
+        Earlier: "過去", "Earlier";
+        ShowPresent: "現在へ", "Go to now";
+        Replay: "再生", "Replay";
         SkipAhead: "時間を進める", "Skip ahead";
         Attached: "繋がったまま", "still attached";
         Usage: "{percent}% 使用", "{percent}% full";

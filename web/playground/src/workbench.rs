@@ -10,23 +10,21 @@ use crate::state::{Action, Pane, Panel, Playback};
 use crate::task::Task;
 use crate::terminal::{Terminal, Transcript};
 use crate::text::Text;
-use crate::{ByAddress, PaneProps, replaceable_button};
+use crate::{ByAddress, PaneProps, is_inside, replaceable_button, steps};
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::{Change, EXAMPLE, View};
-use tsunagu_ui::Label;
 use tsunagu_ui::components::{Button, Toolbar, Tools};
+use tsunagu_ui::{Label, with_word_breaks};
 use wasm_bindgen::JsCast;
 use web_sys::{FocusOptions, HtmlElement};
 use yew::prelude::*;
 
 #[component]
 pub(crate) fn Workbench(pane: &PaneProps) -> Html {
-    let PaneProps {
-        state, dispatch, ..
-    } = pane;
+    let state = &pane.state;
     let (panel, outcome) = (state.screen.panel, outcome(state.progress()));
     let root = use_node_ref();
     let is_expanded = use_expansion(&root);
@@ -39,13 +37,11 @@ pub(crate) fn Workbench(pane: &PaneProps) -> Html {
             }
         }
     });
-    let dispatch = dispatch.clone();
-    let onkeydown = move |event: KeyboardEvent| {
-        if let Some(panel) = panel.filter(|_| event.key() == "Escape") {
-            event.prevent_default();
-            dispatch.emit(Action::Toggle(panel));
-        }
+    let onkeydown = {
+        let (pane, root) = (pane.clone(), root.clone());
+        move |event| on_key(&event, &pane, &root)
     };
+    let guided = (state.task.is_guided && !state.progress().is_over()).then_some("guided");
     let expand = expand_button(&is_expanded, state.props.lang);
     let (class, body) = match state.is_intro() {
         true => ("intro", intro(pane, is_expanded.then_some(expand))),
@@ -54,7 +50,7 @@ pub(crate) fn Workbench(pane: &PaneProps) -> Html {
     html! {
         <div class="figure-container workbench" lang={state.props.lang.tag()} popover={is_expanded.then_some("manual")} ref={&root}>
             <div
-                class={classes!("figure-root", "playground", class)} data-figure="playground"
+                class={classes!("figure-root", "playground", class, guided)} data-figure="playground"
                 data-outcome={outcome} data-pane={<&str>::from(state.screen.pane)}
                 data-busy={state.queue.is_busy().then_some("")}
                 data-playing={state.playback.is_playing().then_some("")} {onkeydown}
@@ -85,11 +81,14 @@ fn desk(pane: &PaneProps, expand: Option<Html>) -> Html {
         state, dispatch, ..
     } = pane;
     let (lang, view) = (state.props.lang, ByAddress(state.view.clone()));
-    // A pane forgets its own state when another challenge is opened.
-    let panes = html! {
-        <key={&*state.target.key}>
-            <Task ..pane.clone() />
-            <Picture {lang} {view} playback={state.playback.clone()} dispatch={dispatch.clone()} />
+    html! {
+        <>
+            { header(pane, expand) }{ panel(pane) }{ tabs(pane) }
+            // The picture forgets its selection when another challenge is opened.
+            <div class="stage" key={&*state.target.key}>
+                <Task ..pane.clone() />
+                <Picture {lang} {view} playback={state.playback.clone()} dispatch={dispatch.clone()} />
+            </div>
             <div class="tools">
                 if state.has_editor() { <Editor ..pane.clone() /> }
                 <Terminal ..pane.clone() />
@@ -97,8 +96,7 @@ fn desk(pane: &PaneProps, expand: Option<Html>) -> Html {
             // It is shown above the task. Here, its button is one Tab from the prompt.
             <Headline ..pane.clone() />
         </>
-    };
-    html! { <>{ header(pane, expand) }{ panel(pane) }{ tabs(pane) }{ for [panes] }</> }
+    }
 }
 
 fn header(
@@ -114,12 +112,20 @@ fn header(
         _ => toggle(Panel::Reset),
     };
     let listing = state.listing().filter(|_| state.can_choose());
+    let mark = state
+        .target
+        .is_shared()
+        .then(|| state.text(Text::ByOtherMark));
+    let title = match listing.and_then(|listing| listing.number) {
+        Some(number) => format!("{number}.\u{a0}{}", state.task.title),
+        None => state.task.title.clone(),
+    };
     html! {
         <div class="figure-header">
-            <h2>
-                if state.target.is_shared() { <small>{ state.text(Text::ByOtherMark) }</small> }
-                { listing.and_then(|listing| listing.number).map(|number| format!("{number}. ")) }
-                { &state.task.title }
+            <h2 aria-label={mark.map_or(title.clone(), |mark| format!("{mark}: {title}"))}>
+                if let Some(mark) = mark { <small>{ mark }</small> }
+                // English has spaces, and would only break inside a name such as StatefulSet.
+                if state.props.lang == Lang::Ja { { with_word_breaks(&title) } } else { { &title } }
             </h2>
             if state.can_choose() {
                 <Button action="course" pressed={state.screen.panel == Some(Panel::Course)} onclick={toggle(Panel::Course)}>
@@ -261,6 +267,40 @@ fn expand_button(is_expanded: &UseStateHandle<bool>, lang: Lang) -> Html {
     let is_expanded = is_expanded.clone();
     let onclick = move |()| is_expanded.set(!*is_expanded);
     html! { <Button action="expand" {onclick}>{ label.text(lang) }</Button> }
+}
+
+/// Handles the keys that belong to no single pane.
+fn on_key(event: &KeyboardEvent, pane: &PaneProps, root: &NodeRef) {
+    // Typing in the output or on a step goes to the prompt.
+    if is_printable(event) && is_inside(event, ".output, .steps") {
+        focus_prompt(root);
+    }
+
+    let state = pane.latest.emit(());
+    let action = match state.screen.panel {
+        Some(panel) if event.key() == "Escape" => Some(Action::Toggle(panel)),
+        _ => steps::key_action(event, &state),
+    };
+    if let Some(action) = action {
+        event.prevent_default();
+        pane.dispatch.emit(action);
+    }
+}
+
+/// Returns whether a key types a character. The space does not count, since it presses buttons and
+/// scrolls.
+fn is_printable(event: &KeyboardEvent) -> bool {
+    let key = event.key();
+    key.chars().count() == 1 && key != " " && !event.ctrl_key() && !event.meta_key()
+}
+
+/// Focuses the prompt at once. [`Action::FocusPrompt`] could be too late for the key that is down.
+fn focus_prompt(root: &NodeRef) -> Option<()> {
+    let prompt = root
+        .cast::<HtmlElement>()?
+        .query_selector(".prompt textarea")
+        .ok()??;
+    prompt.unchecked_into::<HtmlElement>().focus().ok()
 }
 
 /// Focuses the button of a panel that has closed, or else Undo, if nothing has the focus.

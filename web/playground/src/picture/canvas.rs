@@ -1,42 +1,48 @@
 //! Renders each object of the picture.
 
-use super::layout;
+use super::layout::{self, Layout, Stack};
 use crate::state::Action;
 use crate::text::Text;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
 use tsunagu_protocol::picture::{
-    Disk, Look, Machine, Object, Picture, PodFile, Selection, Slot, Span, Wire,
+    Disk, Look, Machine, Object, PodFile, Selection, Slot, Span, Wire,
 };
 use tsunagu_ui::components::{File, FileDisk, Icon, Shape, Writer};
+use tsunagu_ui::with_word_breaks;
 use yew::prelude::*;
 
 /// How full a disk has to be for a warning, in percent.
 const NEARLY_FULL: u8 = 90;
 
 pub(super) struct Canvas<'a> {
-    pub(super) selection: UseStateHandle<Option<Selection>>,
-    pub(super) dispatch: &'a Option<Callback<Action>>,
+    /// Without them, nothing can be clicked.
+    pub(super) controls: Option<Controls<'a>>,
     pub(super) lang: Lang,
 }
 
+/// What a click on an object acts on.
+pub(super) struct Controls<'a> {
+    pub(super) selection: UseStateHandle<Option<Selection>>,
+    pub(super) dispatch: &'a Callback<Action>,
+}
+
 impl Canvas<'_> {
-    pub(super) fn draw(&self, picture: &Picture) -> Html {
-        let zones = picture
-            .machines
-            .chunk_by(|left, right| left.zone == right.zone);
-        let columns = total_columns(&picture.machines).max(picture.disks.len());
+    pub(super) fn draw(&self, layout: &Layout) -> Html {
+        let (picture, stacks) = (&layout.picture, layout.stacks());
+        let zones = stacks.chunk_by(|left, right| left[0].zone == right[0].zone);
+        let columns = total_columns(&stacks).max(picture.disks.len());
         let omitted = fill(
             Text::Omitted.text(self.lang),
             &[("count", &picture.omitted.to_string())],
         );
         html! {
-            <div class="canvas" data-columns={columns.to_string()}>
+            <div class="scene" data-columns={columns.to_string()}>
                 if !picture.disks.is_empty() {
                     <div class="disks">{ for picture.disks.iter().map(|disk| self.disk(disk)) }</div>
-                    <div class="wires" aria-hidden="true">{ wires(picture) }</div>
+                    <div class="wires" aria-hidden="true">{ for layout.wires().into_iter().map(wire) }</div>
                 }
-                <div class="areas" data-columns={total_columns(&picture.machines).to_string()}>{ for zones.map(|zone| self.zone(zone)) }</div>
+                <div class="areas" data-columns={total_columns(&stacks).to_string()}>{ for zones.map(|zone| self.zone(zone)) }</div>
                 <p class={classes!("legend", picture.has_lost_quorum.then_some("outage"))}>
                     if !picture.legend.is_empty() { <span>{ label(&picture.legend) }</span> }
                     if picture.omitted > 0 { <span class="omitted">{ omitted }</span> }
@@ -51,43 +57,44 @@ impl Canvas<'_> {
         let Object {
             offers, selects, ..
         } = object.clone();
-        let Some(dispatch) = self
-            .dispatch
-            .as_ref()
-            .filter(|_| !offers.is_empty() || selects.is_some())
+        let Some(controls) =
+            (self.controls.as_ref()).filter(|_| !offers.is_empty() || selects.is_some())
         else {
             return html! { <span {class}>{ label }</span> };
         };
-        let selection = self.selection.setter();
+        let selection = controls.selection.setter();
         let pressed =
-            matches!(selects, Some(Selection::Domain(_))).then(|| *self.selection == selects);
-        let onclick = dispatch.reform(move |_| {
+            matches!(selects, Some(Selection::Domain(_))).then(|| *controls.selection == selects);
+        let onclick = controls.dispatch.reform(move |_| {
             selection.set(selects.clone().filter(|_| pressed != Some(true)));
             Action::Offer(offers.clone())
         });
         html! { <button type="button" {class} aria-pressed={pressed.map(|it| it.to_string())} {onclick}>{ label }</button> }
     }
 
-    fn zone(&self, machines: &[Machine]) -> Html {
-        let zone = &machines[0].zone;
+    fn zone(&self, stacks: &[Stack<'_>]) -> Html {
+        let zone = &stacks[0][0].zone;
         html! {
-            <div class="area" data-columns={total_columns(machines).to_string()}>
-                { for machines.iter().map(|it| self.machine(it)) }
+            <div class="area" data-columns={total_columns(stacks).to_string()}>
+                for stack in stacks {
+                    <div class="stack" data-columns={layout::width(stack).to_string()}>
+                        { for stack.iter().map(|it| self.machine(it)) }
+                    </div>
+                }
                 if !zone.label.is_empty() { { self.object("area-name", zone, None) } }
             </div>
         }
     }
 
     fn machine(&self, machine: &Machine) -> Html {
-        let columns = layout::columns(machine).to_string();
         let slots =
             html! { <div class="slots">{ for machine.slots.iter().map(|it| self.slot(it)) }</div> };
         let Some(node) = &machine.node else {
-            return html! { <div class="machine nowhere" data-columns={columns}>{ slots }</div> };
+            return html! { <div class="machine nowhere">{ slots }</div> };
         };
         html! {
             <div
-                class="machine" role="group" aria-label={node.name.clone()} data-columns={columns}
+                class="machine" role="group" aria-label={node.name.clone()}
                 data-down={node.is_down.to_string()} data-attached={node.is_attached.to_string()}
             >
                 { slots }
@@ -156,16 +163,23 @@ impl Canvas<'_> {
     }
 }
 
-/// Renders each line as an image of its own, which can be uncovered from the disk downward.
-fn wires(picture: &Picture) -> Html {
-    let wire = |(wire, from, to): (Wire, f64, f64)| {
+/// Renders a line as an image of its own, which can be uncovered from the disk downward. The line
+/// that a step makes or removes lies on a glow, which stays when the line has gone.
+fn wire((wire, from, to): (Wire, f64, f64)) -> Html {
+    let image = |class: Classes| {
         html! {
-            <svg class={<&str>::from(wire)} viewBox="0 0 100 32" preserveAspectRatio="none">
+            <svg {class} viewBox="0 0 100 32" preserveAspectRatio="none">
                 <path d={format!("M{from:.2} 0C{from:.2} 22 {to:.2} 10 {to:.2} 32")} />
             </svg>
         }
     };
-    layout::wires(picture).into_iter().map(wire).collect()
+    let state = <&str>::from(wire);
+    html! {
+        <>
+            if matches!(wire, Wire::Connecting | Wire::Disconnecting) { { image(classes!("glow", state)) } }
+            { image(classes!(state)) }
+        </>
+    }
 }
 
 /// Returns the file that a disk shows. Two garbled lines are appended if the disk is corrupt.
@@ -196,13 +210,13 @@ fn breakable(path: &str) -> Html {
     html! { for part in path.split_inclusive('/') { { part }<wbr /> } }
 }
 
-fn total_columns(machines: &[Machine]) -> usize {
-    machines.iter().map(layout::columns).sum()
+fn total_columns(stacks: &[Stack<'_>]) -> usize {
+    stacks.iter().copied().map(layout::width).sum()
 }
 
 fn label(spans: &[Span]) -> Html {
     let render = |span: &Span| match span {
-        Span::Plain(text) => html! { <span>{ text }</span> },
+        Span::Plain(text) => html! { <span>{ with_word_breaks(text) }</span> },
         Span::Name(text) => html! { <b>{ text }</b> },
         Span::Warning(text) => html! { <em>{ text }</em> },
         Span::Deleted(text) => html! { <del>{ text }</del> },

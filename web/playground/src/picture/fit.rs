@@ -1,108 +1,158 @@
-//! Scales the drawing to the room that it has.
+//! Scales the drawing to the room that it has, and asks for the room that it needs.
 
-use std::iter::successors;
+use crate::state::Playback;
+use gloo::timers::callback::Timeout;
+use std::cell::RefCell;
+use std::rc::Rc;
+use tsunagu_protocol::picture::Frame;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlElement, ResizeObserver};
 use yew::prelude::*;
 
-/// The sizes to choose from. They are few, so that a small change does not move everything. Below
-/// the last one the text would be illegible, so the drawing scrolls instead.
-const SCALES: [f64; 12] = [
-    3.2, 2.6, 2.1, 1.75, 1.5, 1.3, 1.15, 1.0, 0.92, 0.85, 0.78, 0.7,
+/// The sizes to choose from. They are few, so that a small change does not move everything. At 1,
+/// the smallest text has 11 px. Below the last one it would be illegible, so the drawing scrolls.
+const SCALES: [f64; 13] = [
+    3.2, 2.6, 2.1, 1.75, 1.55, 1.4, 1.25, 1.12, 1.0, 0.92, 0.85, 0.78, 0.7,
 ];
 
-/// The scale of a drawing, and the [`sizes`] for which it was chosen.
+/// The scale of a drawing, and what it was chosen for.
 #[derive(Default)]
 struct Fit {
     /// An index of [`SCALES`].
     scale: usize,
-    sizes: Option<Vec<(i32, i32, u32)>>,
-    /// Whether the drawing is one frame of several, which must not grow and shrink in turn.
-    is_playing: bool,
+    /// The height that the drawing has asked for, in pixels.
+    height: i32,
+    /// Measured at that scale.
+    sizes: Option<Sizes>,
+    /// The frames that were shown last at that scale.
+    frames: Option<Rc<[Frame]>>,
 }
 
-/// Sets `--scale` on the child of `viewport` whenever its contents or its size change, to the largest
+/// What the choice of a scale depends on. Each size is a width and a height in pixels.
+#[derive(PartialEq)]
+struct Sizes {
+    viewport: (i32, i32),
+    rows: (i32, i32),
+    objects: u32,
+}
+
+/// Sets `--scale` on the canvas in `viewport` whenever its contents or its size change, to the largest
 /// at which it fits. Returns the width of the viewport in pixels, once it has been shown.
 #[hook]
-pub(super) fn use_fit(viewport: &NodeRef, is_playing: bool) -> Option<usize> {
+pub(super) fn use_fit(viewport: &NodeRef, playback: &Playback) -> Option<usize> {
     let (width, fit) = (use_state_eq(|| None), use_mut_ref(Fit::default));
-    fit.borrow_mut().is_playing = is_playing;
-    let update = {
+    use_effect({
         let (viewport, width) = (viewport.clone(), width.setter());
+        let (fit, playback) = (fit.clone(), playback.clone());
         move || {
             let viewport = viewport.cast::<HtmlElement>();
             if let Some(viewport) = viewport.filter(|viewport| viewport.offset_width() > 0) {
-                fit.borrow_mut().update(&viewport);
+                fit.borrow_mut().update(&viewport, &playback);
                 width.set(Some(viewport.offset_width() as usize));
             }
         }
-    };
-    use_effect(update.clone());
+    });
+
+    let render = use_force_update();
+    use_resize(viewport, move || {
+        fit.borrow_mut().frames = None;
+        render.force_update();
+    });
+    *width
+}
+
+/// Calls `on_resize` after the pane around `viewport` has changed its size. Unlike the viewport, the
+/// pane keeps its size when a scroll bar comes or goes.
+#[hook]
+fn use_resize<F: Fn() + Clone + 'static>(viewport: &NodeRef, on_resize: F) {
     use_effect_with(viewport.clone(), move |viewport| {
-        let callback = Closure::<dyn Fn()>::new(update);
+        // Fitting can resize the pane, which a browser reports as an error during an observation.
+        let timer = RefCell::new(None);
+        let callback = Closure::<dyn Fn()>::new(move || {
+            timer.replace(Some(Timeout::new(0, on_resize.clone())));
+        });
         let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok();
-        // Unlike the viewport, its parent keeps its size when a scroll bar comes or goes.
-        let parent = viewport
+        let pane = viewport
             .get()
             .and_then(|viewport| viewport.parent_element());
-        if let (Some(observer), Some(parent)) = (&observer, parent) {
-            observer.observe(&parent);
+        if let (Some(observer), Some(pane)) = (&observer, pane) {
+            observer.observe(&pane);
         }
         move || {
             observer.iter().for_each(ResizeObserver::disconnect);
             drop(callback);
         }
     });
-    *width
 }
 
 impl Fit {
-    fn update(&mut self, viewport: &HtmlElement) {
+    fn update(&mut self, viewport: &HtmlElement, playback: &Playback) {
+        // After a frame, the present keeps its scale and its room, so that nothing jumps.
+        let follows_playback = playback.frame().is_none()
+            && (self.frames.as_ref()).is_some_and(|shown| Rc::ptr_eq(shown, &playback.frames));
+        if playback.frame().is_some() {
+            self.frames = Some(playback.frames.clone());
+        }
+
         // Fitting takes several layouts, which most commands do not need.
-        if self.sizes != sizes(viewport) {
-            let largest = if self.is_playing { self.scale } else { 0 };
+        if self.sizes != measure(viewport) {
+            let (largest, least_height) = match follows_playback {
+                true => (self.scale, self.height),
+                false => (0, 0),
+            };
+            self.height = request_height(viewport, least_height).unwrap_or(self.height);
             self.scale = fit(viewport, largest).unwrap_or(self.scale);
-            self.sizes = sizes(viewport).filter(|_| !self.is_playing);
+            self.sizes = measure(viewport);
         }
     }
 }
 
-/// Returns the width, the height and the number of objects of the viewport and of each row.
-fn sizes(viewport: &HtmlElement) -> Option<Vec<(i32, i32, u32)>> {
-    let rows = successors(
-        viewport.first_element_child()?.first_element_child(),
-        Element::next_element_sibling,
-    );
-    let all = rows.chain([viewport.clone().into()]);
-    Some(
-        all.map(|it| {
-            (
-                it.client_width(),
-                it.client_height(),
-                it.query_selector_all(".machine, .slot, .storage")
-                    .map_or(0, |it| it.length()),
-            )
-        })
-        .collect(),
-    )
+fn canvas(viewport: &HtmlElement) -> Option<HtmlElement> {
+    Some(viewport.first_element_child()?.unchecked_into())
+}
+
+/// Returns the part of the canvas that is only as high as its contents.
+fn rows(viewport: &HtmlElement) -> Option<Element> {
+    canvas(viewport)?.first_element_child()
+}
+
+fn measure(viewport: &HtmlElement) -> Option<Sizes> {
+    let rows = rows(viewport)?;
+    let objects = rows.query_selector_all(".stack, .slot, .storage").ok()?;
+    Some(Sizes {
+        viewport: (viewport.client_width(), viewport.client_height()),
+        rows: (rows.client_width(), rows.client_height()),
+        objects: objects.length(),
+    })
+}
+
+/// Sets `--full-height` on the viewport to the height of the drawing at scale 1, or to `least` pixels
+/// if that is more, and returns the height. A long task leaves the viewport that much.
+fn request_height(viewport: &HtmlElement, least: i32) -> Option<i32> {
+    set_scale(viewport, 1.0)?;
+    // The measurement is rounded, perhaps downward.
+    let height = least.max(rows(viewport)?.client_height() + 1);
+    let style = viewport.style();
+    style
+        .set_property("--full-height", &format!("{height}px"))
+        .ok()?;
+    Some(height)
 }
 
 /// Sets the first of the [`SCALES`] that fits, from the index `largest` on, and returns its index.
 fn fit(viewport: &HtmlElement, largest: usize) -> Option<usize> {
-    let canvas: HtmlElement = viewport.first_element_child()?.unchecked_into();
-    let set = |scale: f64| {
-        canvas
-            .style()
-            .set_property("--scale", &scale.to_string())
-            .ok()
-    };
-    let room = viewport.get_bounding_client_rect();
+    let (canvas, room) = (canvas(viewport)?, viewport.get_bounding_client_rect());
     let too_large = SCALES[largest..].partition_point(|&scale| {
-        set(scale);
+        set_scale(viewport, scale);
         let size = canvas.get_bounding_client_rect();
         size.width() > room.width() + 0.5 || size.height() > room.height() + 0.5
     });
     let index = (largest + too_large).min(SCALES.len() - 1);
-    set(SCALES[index])?;
+    set_scale(viewport, SCALES[index])?;
     Some(index)
+}
+
+fn set_scale(viewport: &HtmlElement, scale: f64) -> Option<()> {
+    let style = canvas(viewport)?.style();
+    style.set_property("--scale", &scale.to_string()).ok()
 }

@@ -235,7 +235,7 @@ impl Keys {
 
     /// Puts the command of the next step at the prompt. Without one, Tab leaves the terminal.
     fn take_next_command(&self) -> Option<()> {
-        self.pane.dispatch.emit(Action::SkipPlayback);
+        self.pane.dispatch.emit(Action::ShowPresent);
         let state = self.pane.latest.emit(());
         if state.is_step_taken() {
             // The engine has yet to say which step is next.

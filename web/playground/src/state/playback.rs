@@ -1,4 +1,4 @@
-//! The steps of the last change, and how far they have been played.
+//! The steps of the last change, and which of them the picture shows.
 
 use std::rc::Rc;
 use tsunagu_protocol::Progress;
@@ -7,10 +7,21 @@ use tsunagu_protocol::picture::Frame;
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Playback {
     pub(crate) frames: Rc<[Frame]>,
-    /// The index of the frame that is shown, or `None` for the current state.
-    pub(crate) position: Option<usize>,
+    pub(crate) position: Position,
     /// What the task shows until the reader has seen why it changes.
     pub(super) earlier_progress: Option<Progress>,
+}
+
+/// What the picture shows.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) enum Position {
+    /// The current state of the cluster.
+    #[default]
+    Present,
+    /// The frame with this index, until a timer moves on to the next.
+    Playing(usize),
+    /// The frame with this index, until the reader does something else.
+    Held(usize),
 }
 
 impl Playback {
@@ -22,21 +33,48 @@ impl Playback {
         }
     }
 
+    /// Returns the index of the frame that is shown, or `None` for the present.
+    pub(crate) fn index(&self) -> Option<usize> {
+        match self.position {
+            Position::Present => None,
+            Position::Playing(index) | Position::Held(index) => Some(index),
+        }
+    }
+
     pub(crate) fn frame(&self) -> Option<&Frame> {
-        self.frames.get(self.position?)
+        self.frames.get(self.index()?)
     }
 
     pub(crate) fn is_playing(&self) -> bool {
-        self.position.is_some()
+        matches!(self.position, Position::Playing(_))
+    }
+
+    pub(crate) fn is_held(&self) -> bool {
+        matches!(self.position, Position::Held(_))
+    }
+
+    /// Returns whether a frame is held or replayed. The first playback counts as the present, since
+    /// the rest of the page waits for it.
+    pub(crate) fn shows_past(&self) -> bool {
+        self.is_held() || (self.is_playing() && !self.delays_progress())
     }
 
     /// Returns whether the task still shows the progress before the change.
-    pub(crate) fn holds_progress(&self) -> bool {
+    pub(crate) fn delays_progress(&self) -> bool {
         self.earlier_progress.is_some()
     }
 
-    /// Returns the index of the frame after the one that is shown, if there is one.
-    pub(super) fn next_position(&self) -> Option<usize> {
-        Some(self.position? + 1).filter(|next| *next < self.frames.len())
+    /// Returns the index of the next frame: `None` after the last one, and 0 from the present.
+    pub(super) fn next_index(&self) -> Option<usize> {
+        let next = self.index().map_or(0, |index| index + 1);
+        (next < self.frames.len()).then_some(next)
+    }
+
+    /// Returns the index of the previous frame. The first frame is its own predecessor.
+    pub(super) fn previous_index(&self) -> Option<usize> {
+        match self.index() {
+            Some(index) => Some(index.saturating_sub(1)),
+            None => self.frames.len().checked_sub(1),
+        }
     }
 }

@@ -1,6 +1,6 @@
 //! What the page does with the engine's replies, and when there is none.
 
-use super::{Context, Effect, Engine, Field, Pane, Playback, SOURCE, State};
+use super::{Context, Effect, Engine, Field, Pane, Playback, Position, SOURCE, State};
 use crate::storage;
 use crate::text::Text;
 use crate::work::{PREVIEW, Source, Work, hash, own_key};
@@ -209,7 +209,7 @@ impl State {
         if frames.is_empty() || cx.browser.prefers_reduced_motion() {
             self.end_playback();
         } else {
-            self.playback.position = Some(0);
+            self.playback.position = Position::Playing(0);
         }
     }
 

@@ -85,9 +85,9 @@ fn the_outcome_waits_for_the_last_frame_but_is_saved_at_once() {
             .is_some()
     );
     for position in 0..5 {
-        assert_eq!(page.state.playback.position, Some(position));
+        assert_eq!(page.state.playback.position, Position::Playing(position));
         assert!(!page.state.progress().is_solved());
-        page.dispatch(Action::NextFrame);
+        page.dispatch(Action::PlayNextFrame);
     }
     assert!(!page.state.playback.is_playing() && page.state.progress().is_solved());
     page.dispatch(Action::Replay);
@@ -111,12 +111,43 @@ fn the_steps_stay_listed_until_the_next_change() {
         let playback = &page.state.playback;
         assert_eq!(
             (playback.frames.len(), playback.position),
-            (count, None),
+            (count, Position::Present),
             "{line}"
         );
     }
     page.dispatch(Action::Change(Change::Undo));
     assert!(page.state.playback.frames.is_empty());
+}
+
+#[test]
+fn a_frame_is_held_until_the_next_input() {
+    let mut page = Page::open("dead-node", FakeBrowser::default());
+    page.run(TAINT);
+    for (action, expected) in [
+        (Action::HoldPreviousFrame, Position::Held(0)),
+        (Action::HoldFrame(3), Position::Held(3)),
+        (Action::HoldNextFrame, Position::Held(4)),
+        (Action::Show(Pane::Terminal), Position::Held(4)),
+    ] {
+        page.dispatch(action);
+        assert_eq!(page.state.playback.position, expected);
+        assert!(!page.state.progress().is_solved());
+    }
+
+    for action in [
+        Action::HoldNextFrame,
+        Action::Type("k".into()),
+        Action::Edit("app.yaml".into(), "#".into()),
+        Action::Offer(Vec::new()),
+        Action::RunQuoted("ls".into()),
+        Action::input(Input::Run(String::new())),
+    ] {
+        page.dispatch(action);
+        assert_eq!(page.state.playback.position, Position::Present);
+        assert!(page.state.progress().is_solved());
+        page.dispatch(Action::HoldPreviousFrame);
+        assert_eq!(page.state.playback.position, Position::Held(4));
+    }
 }
 
 #[test]

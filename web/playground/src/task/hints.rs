@@ -1,11 +1,11 @@
 //! The hints and the solution, each folded until the reader asks for it.
 
+use super::scroll_to;
 use crate::prose::{command, prose};
 use crate::state::Action;
 use crate::text::Text;
 use crate::{PaneProps, replaceable_button};
 use tsunagu_protocol::Input;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// Free play says at once why its pods are stuck. In a challenge, the first hint does.
@@ -21,7 +21,7 @@ pub(super) fn hints(pane: &PaneProps) -> Html {
     });
     html! {
         <>
-            if !has_goal && !state.playback.is_playing() { { reasons.clone() } }
+            if !has_goal && !state.playback.delays_progress() { { reasons.clone() } }
             <div class={classes!("hints", task.is_guided.then_some("guided"))}>
                 for (number, hint) in (1..).zip(&task.hints) {
                     <details ontoggle={&ontoggle}>
@@ -38,13 +38,6 @@ pub(super) fn hints(pane: &PaneProps) -> Html {
                 }
             </div>
         </>
-    }
-}
-
-/// Scrolls the task, but not the page around it, to one of its parts.
-fn scroll_to(part: &HtmlElement) {
-    if let Some(task) = part.offset_parent() {
-        task.set_scroll_top(part.offset_top() - 4);
     }
 }
 
