@@ -9,7 +9,7 @@ use tsunagu_protocol::picture::{
     Disk, Look, Machine, Object, PodFile, Selection, Slot, Span, Wire,
 };
 use tsunagu_ui::components::{File, FileDisk, Icon, Shape, Writer};
-use tsunagu_ui::with_word_breaks;
+use tsunagu_ui::{unbroken, with_word_breaks};
 use yew::prelude::*;
 
 /// How full a disk has to be for a warning, in percent.
@@ -218,7 +218,7 @@ fn label(spans: &[Span]) -> Html {
     let render = |span: &Span| match span {
         Span::Plain(text) => html! { <span>{ with_word_breaks(text) }</span> },
         Span::Name(text) => html! { <b>{ text }</b> },
-        Span::Warning(text) => html! { <em>{ text }</em> },
+        Span::Warning(text) => html! { <em>{ unbroken(text) }</em> },
         Span::Deleted(text) => html! { <del>{ text }</del> },
         Span::Hidden(text) => html! { <span class="visually-hidden">{ text }</span> },
     };
