@@ -79,7 +79,7 @@ try {
   await click('node-b', 'attach', 'ReadWriteOnce allows only one node');
   await hold(5);
 
-  const playground = await browser.newPage({ viewport: { width: 1100, height: 640 } });
+  const playground = await browser.newPage({ viewport: { width: 1100, height: 720 } });
   await playground.clock.install();
   await playground.goto(`${server.url}/page/en/playground/#example`);
   await ready(playground);
@@ -87,7 +87,7 @@ try {
   /** Records one picture of the playground for this many frames. */
   async function still(count) {
     await ready(playground);
-    const picture = await playground.locator('.playground').screenshot();
+    const picture = await playground.locator('.playground').screenshot({ animations: 'disabled' });
     playgroundFrames.push(...Array(count).fill(picture));
   }
   await still(FRAMES_PER_SECOND);

@@ -23,9 +23,8 @@ const playgroundStyle = `
   #playground .playground {
     position: fixed; inset: 0; z-index: 9; display: flex; flex-direction: column;
     padding: 28px 48px; border: 0; border-radius: 0; background: var(--tsunagu-bg);
-    > :not(.stage), .task, .switches, .steps { display: none; }
-    .stage { flex: 1; }
-    .cluster { border: 0; }
+    > :not(.stage, .cluster), .task, .switches, .steps { display: none; }
+    :is(.stage, .cluster) { flex: 1; border: 0; }
     &::before { content: attr(title); padding-right: 170px; font-size: 50px; font-weight: 700; line-height: 1.3; }
     &::after {
       content: 'Tsunagu'; position: absolute; inset: 52px 48px auto auto;
