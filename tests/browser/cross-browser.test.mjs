@@ -274,3 +274,18 @@ test('an embedded playground stops an endless command, and expands', async tab =
   await run(tab, 'kubectl get pvc');
   await tab.waitForText(LAST_OUTPUT, /Bound/);
 });
+
+test('a step of the playground is held by a click, and the arrow keys go on', async tab => {
+  await tab.open(`${playground}example.html`);
+  await expectChallenge(tab, /Free play/);
+  await tab.click('.prompt textarea');
+  await tab.type('kubectl drain node-a', Key.ENTER);
+  await tab.waitForText(`${SETTLED} .steps ol`, /Start new db-0/);
+  await tab.click('.steps li:nth-child(3) button');
+  await tab.waitForText('.past .current strong', /Detach pv-1/);
+  await tab.type(Key.ARROW_RIGHT);
+  await tab.waitForText('.past .current strong', /Attach pv-1/);
+  assert.deepEqual(await tab.evaluate(clippedParts), []);
+  await tab.type('k');
+  await tab.waitFor('.cluster:not(.past)');
+});
