@@ -126,7 +126,7 @@ fn measure(viewport: &HtmlElement) -> Option<Sizes> {
     })
 }
 
-/// Sets `--full-height` on the viewport to the height of the drawing at scale 1, or to `least` pixels
+/// Sets the `flex-basis` of the viewport to the height of the drawing at scale 1, or to `least` pixels
 /// if that is more, and returns the height. A long task leaves the viewport that much.
 fn request_height(viewport: &HtmlElement, least: i32) -> Option<i32> {
     set_scale(viewport, 1.0)?;
@@ -134,22 +134,25 @@ fn request_height(viewport: &HtmlElement, least: i32) -> Option<i32> {
     let height = least.max(rows(viewport)?.client_height() + 1);
     let style = viewport.style();
     style
-        .set_property("--full-height", &format!("{height}px"))
+        .set_property("flex-basis", &format!("{height}px"))
         .ok()?;
     Some(height)
 }
 
 /// Sets the first of the [`SCALES`] that fits, from the index `largest` on, and returns its index.
+/// The drawing must be at scale 1.
 fn fit(viewport: &HtmlElement, largest: usize) -> Option<usize> {
     let (canvas, room) = (canvas(viewport)?, viewport.get_bounding_client_rect());
-    let too_large = SCALES[largest..].partition_point(|&scale| {
-        set_scale(viewport, scale);
+    // Each attempt takes a layout. An enlarged drawing has less room for each line of text, so it is
+    // at least proportionally higher, which rules out most scales.
+    let limit = (room.height() / f64::from(rows(viewport)?.client_height())).max(1.0);
+    let mut candidates = (largest..SCALES.len()).filter(|&index| SCALES[index] <= limit);
+    let fitting = candidates.find(|&index| {
+        set_scale(viewport, SCALES[index]);
         let size = canvas.get_bounding_client_rect();
-        size.width() > room.width() + 0.5 || size.height() > room.height() + 0.5
+        size.width() <= room.width() + 0.5 && size.height() <= room.height() + 0.5
     });
-    let index = (largest + too_large).min(SCALES.len() - 1);
-    set_scale(viewport, SCALES[index])?;
-    Some(index)
+    Some(fitting.unwrap_or(SCALES.len() - 1))
 }
 
 fn set_scale(viewport: &HtmlElement, scale: f64) -> Option<()> {
