@@ -35,6 +35,9 @@ pub(crate) fn frames(scene: &Scene<'_>, trail: &[Rc<Cluster>]) -> Rc<[Frame]> {
         .windows(2)
         .flat_map(|pair| batches(pair[0], pair[1]))
         .collect();
+    if played.is_empty() {
+        return Rc::default();
+    }
 
     let mut skipped = played.split_off(played.len().min(MAX_FRAMES));
     // The reader must see why data is lost, however late that happens.
