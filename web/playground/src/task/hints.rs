@@ -22,7 +22,7 @@ pub(super) fn hints(pane: &PaneProps) -> Html {
     html! {
         <>
             if !has_goal && !state.playback.delays_progress() { { reasons.clone() } }
-            <div class={classes!("hints", task.is_guided.then_some("guided"))}>
+            <div class="hints">
                 for (number, hint) in (1..).zip(&task.hints) {
                     <details ontoggle={&ontoggle}>
                         <summary>{ format!("{} {number}", state.text(Text::Hint)) }</summary>
