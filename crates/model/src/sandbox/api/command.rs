@@ -101,6 +101,9 @@ pub enum Command {
     BindVolume { volume: VolumeId },
     /// Picks a sandbox for the claim and records the choice.
     PickSandbox { claim: ClaimId },
+    /// Gives a new sandbox to a claim that [waits for the pool](crate::sandbox::World::is_waiting_for_pool).
+    /// The controller does so after a timeout, so this action is never due by itself.
+    ColdStart { claim: ClaimId },
     /// Adopts the sandbox that was picked.
     AdoptSandbox { claim: ClaimId },
     /// Creates a pool member.

@@ -36,6 +36,13 @@ impl World {
                 }
                 self.pick_sandbox(claim, events);
             }
+            Command::ColdStart { claim } => {
+                self.require_claim(claim)?;
+                if !self.is_waiting_for_pool(claim) {
+                    return not_due(ObjectRefs::for_claim(claim));
+                }
+                self.pick_sandbox(claim, events);
+            }
             Command::AdoptSandbox { claim } => {
                 let Some(sandbox) = self.require_claim(claim)?.picked else {
                     return not_due(ObjectRefs::for_claim(claim));
@@ -246,6 +253,13 @@ impl World {
             .peekable();
         self.needs_sandbox(claim)
             && (members.peek().is_none() || members.any(|member| self.is_sandbox_ready(member)))
+    }
+
+    /// Returns `true` if the claim needs a sandbox, but every member of the pool is still starting.
+    #[must_use]
+    pub fn is_waiting_for_pool(&self, claim: ClaimId) -> bool {
+        let claim = self.claims.get(claim.index());
+        claim.is_some_and(|claim| self.needs_sandbox(claim) && !self.can_pick(claim))
     }
 
     /// Picks the oldest available pool member on the node with the most available members.

@@ -99,7 +99,7 @@ fn paused_session_resumes_in_another_pod_with_its_files() {
 }
 
 #[test]
-fn claim_waits_for_a_starting_member() {
+fn claim_waits_for_a_starting_member_until_it_gets_a_cold_start() {
     let mut world = World::new(presets::setup());
     apply_ok(&mut world, Command::RefillPool);
     apply_ok(&mut world, presets::claim(1));
@@ -111,6 +111,11 @@ fn claim_waits_for_a_starting_member() {
         "the pick is not due yet"
     );
     assert_rejected(&mut world, Command::PickSandbox { claim }, Rule::NotDue);
+
+    apply_ok(&mut world, Command::ColdStart { claim });
+    let sandbox = world.claims()[claim.index()].sandbox.unwrap();
+    assert_eq!(world.sandbox(sandbox).warm, Some(false));
+    assert_rejected(&mut world, Command::ColdStart { claim }, Rule::NotDue);
 }
 
 #[test]
