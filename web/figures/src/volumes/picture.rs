@@ -34,6 +34,9 @@ impl Picture<'_> {
         html! {
             <>
                 <div class="side-by-side">{ for clusters.map(|cluster| self.cluster(cluster)) }</div>
+                if self.session.scene() == Scene::Zones {
+                    <p class="both">{ Label::BothClusters.text(self.context.lang) }</p>
+                }
                 <div class="actions">{ for self.buttons(None) }</div>
             </>
         }

@@ -22,6 +22,7 @@ texts! {
         Zones: "区画", "Zones";
         ZonesOff: "区画なし", "One zone";
         ZonesOn: "区画あり", "Two zones";
+        BothClusters: "両方のクラスターで", "In both clusters";
         NoClaim: "PVC なし", "no PVC";
         Full: "空きなし", "full";
     }
