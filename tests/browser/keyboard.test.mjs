@@ -70,7 +70,7 @@ test(
     await press(page, 'ArrowLeft');
     assert.equal(await slider.getAttribute('aria-valuetext'), 'act after 9 min');
 
-    await tabTo(figure.locator('[data-value="out-of-service"]'), 10, 'Shift+Tab');
+    await tabTo(figure.locator('[data-value="out-of-service"]'));
     await press(page, 'Enter');
     assert.equal(await outcome(figure), 'ok');
     await tabTo(figure.locator('[data-value="power"]'), 10, 'Shift+Tab');
@@ -126,6 +126,7 @@ test(
   'late-binding: a switch toggles and keeps the focus',
   { url: '/page/en/late-binding/' },
   async ({ page }) => {
+    await unfoldFigures(page);
     const figure = figureNamed(page, 'late-binding');
     await figure.locator('.suggested').focus();
     await press(page, 'Enter');

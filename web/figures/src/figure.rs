@@ -9,6 +9,7 @@
 pub(crate) mod clock;
 mod demo;
 mod drag;
+mod feedback;
 mod frame;
 mod hint;
 pub mod motion;

@@ -165,6 +165,10 @@ impl State for NodeFailure {
         }
     }
 
+    fn is_prelude(&self, discovery: Discovery) -> bool {
+        discovery == Discovery::ForceDelete
+    }
+
     fn shows(&self, discovery: Discovery) -> bool {
         let FigureState { outage, guess, .. } = self.choices;
         // Each simulation is guarded by the settings that can lead to its result.
@@ -248,18 +252,18 @@ impl State for NodeFailure {
                     if scene == Scene::Full {
                         <SettingsPanel {lang} {outage} {next} onselect={&onselect} />
                     }
-                    if scene != Scene::Downtime {
-                        <Fixes {lang} {scene} {tried} simulation={simulation.clone()} {next} {onselect} />
-                    }
                     <div class="time">
+                        <Picture {lang} simulation={simulation.clone()} {now} {is_over} has_marker={scene == Scene::Full} />
                         if scene == Scene::Downtime {
                             <Quiz {lang} {guess} {is_over} onguess={context.on_click.reform(Click::Guess)} />
                         }
-                        <Picture {lang} simulation={simulation.clone()} {now} {is_over} has_marker={scene == Scene::Full} />
                         if scene == Scene::Full {
                             <DelaySlider {lang} {outage} onselect={context.on_click.reform(Click::Delay)} />
                         }
                     </div>
+                    if scene != Scene::Downtime {
+                        <Fixes {lang} {scene} {tried} simulation={simulation.clone()} {next} {onselect} />
+                    }
                 </>
             },
             verdict: verdict_view(verdict, is_over && self.outcome() != "ok"),

@@ -125,6 +125,13 @@ impl State for PvBinding {
         }
     }
 
+    fn is_prelude(&self, discovery: Discovery) -> bool {
+        matches!(
+            discovery,
+            Discovery::ExactSize | Discovery::Provisioned | Discovery::WrongNode
+        )
+    }
+
     fn shows(&self, discovery: Discovery) -> bool {
         let (
             request,

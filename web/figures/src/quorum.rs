@@ -175,6 +175,10 @@ impl State for Quorum {
         Discovery::ALL.to_vec()
     }
 
+    fn is_prelude(&self, discovery: Discovery) -> bool {
+        discovery == Discovery::TwoSites
+    }
+
     fn shows(&self, discovery: Discovery) -> bool {
         let world = self.world();
         let sites = world.placement().domains_of_kind(DomainKind::Site);

@@ -5,7 +5,7 @@ mod picture;
 
 pub(crate) use picture::orders;
 
-use crate::figure::motion::Cue;
+use crate::figure::motion::{Cue, with_feedback_last};
 use crate::figure::{Clock, Context, Figure, Hint, State, View, failure_view, figure};
 use picture::Picture;
 use tsunagu_i18n::Lang;
@@ -152,6 +152,10 @@ impl State for Reclaim {
         }
     }
 
+    fn is_prelude(&self, discovery: Discovery) -> bool {
+        matches!(discovery, Discovery::Lost | Discovery::NotRebound)
+    }
+
     fn shows(&self, discovery: Discovery) -> bool {
         let location = self.location();
         match discovery {
@@ -183,7 +187,7 @@ impl State for Reclaim {
     }
 
     fn motion(&self, _: Option<&Clock>) -> Vec<Cue> {
-        picture::cues(self.previous, self.location())
+        with_feedback_last(picture::cues(self.previous, self.location()))
     }
 
     fn view(&self, context: &Context<UserAction>) -> View {

@@ -187,6 +187,10 @@ impl State for Rollout {
         Discovery::ALL[skipped..].to_vec()
     }
 
+    fn is_prelude(&self, discovery: Discovery) -> bool {
+        matches!(discovery, Discovery::SameNode | Discovery::Deadlock)
+    }
+
     fn shows(&self, discovery: Discovery) -> bool {
         let (Scenario { setup, target }, run) = (self.choices.scenario, &self.run);
         let is_on_other_node = target == Some(Target::OtherNode);
@@ -235,9 +239,9 @@ impl State for Rollout {
             class: "rollout".into(),
             body: html! {
                 <>
-                    { setup_choice(self.choices.scenario.setup, context) }
                     { picture::view(self, context) }
                     { timeline::view(self, lang) }
+                    { setup_choice(self.choices.scenario.setup, context) }
                 </>
             },
             verdict: verdict_view(verdict, frame.is_deadlocked),

@@ -21,6 +21,11 @@ texts! {
     }
 }
 
+/// Returns the order with this index. The same few orders repeat.
+pub(crate) fn order(index: usize, lang: Lang) -> &'static str {
+    Order::ALL[index % Order::ALL.len()].text(lang)
+}
+
 /// The file that the pods of the lessons append their orders to.
 #[derive(Debug, Default)]
 pub(crate) struct Orders {
@@ -47,8 +52,13 @@ impl Orders {
         self.writes.push((first, Some(second)));
     }
 
+    /// Returns whether two pods have written over each other.
+    pub(crate) fn is_damaged(&self) -> bool {
+        self.writes.iter().any(|(_, other)| other.is_some())
+    }
+
     pub(crate) fn file(&self, lang: Lang) -> File {
-        let mut orders = Order::ALL.iter().cycle().map(|order| order.text(lang));
+        let mut orders = (0..).map(|index| order(index, lang));
         let mut line = |(writer, name): &Author| {
             (
                 *writer,

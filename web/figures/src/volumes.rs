@@ -11,7 +11,7 @@ mod tests;
 
 pub(crate) use picture::orders;
 
-use crate::figure::motion::Cue;
+use crate::figure::motion::{Cue, with_feedback_last};
 use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_view};
 use picture::Picture;
 use settings::SettingsPanel;
@@ -112,7 +112,13 @@ impl State for Session {
     }
 
     fn motion(&self, _: Option<&Clock>) -> Vec<Cue> {
-        self.clusters().iter().flat_map(motion::cues).collect()
+        let cues = self.clusters().iter().flat_map(motion::cues).collect();
+        // The verdict is immediate while the file is intact, because it then gives away no loss.
+        if orders(self.cluster()).is_damaged() {
+            with_feedback_last(cues)
+        } else {
+            cues
+        }
     }
 
     fn view(&self, context: &Context<Click>) -> View {

@@ -95,13 +95,13 @@ texts! {
             "まず思いつくのは、「{control}」だろう。",
             "The obvious thing to try is “{control}”.";
         Taint: "「{control}」なら、もっと速くなるだろうか。", "Is “{control}” any faster?";
-        Repair: "残るは正攻法の「{control}」だ。", "That leaves the plain way: “{control}”.";
+        Repair: "正攻法は「{control}」だ。", "The plain way is “{control}”.";
         TwoWriters:
             "生きているノードから強制的に移してみるには、「{control}」を選ぶ。",
             "To force the move from a node that still runs, choose “{control}”.";
         Unaided:
-            "放っておいても復旧する設定がある。「{control}」がその条件の 1 つだ。",
-            "Some settings recover by themselves. “{control}” is one of them.";
+            "放っておいても復旧するには、条件が 2 つ要る。その 1 つが「{control}」だ。",
+            "Recovery without action takes two settings together. One is “{control}”.";
     }
 }
 

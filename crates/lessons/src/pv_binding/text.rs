@@ -53,8 +53,8 @@ texts! {
             "では「{control}」なら、どちらが選ばれるだろう。",
             "Now which PV will “{control}” get?";
         Provisioned:
-            "クラスのない pv-2 を使いたいので、まずは「{control}」を選んでみよう。",
-            "You want pv-2, which has no class, so leave the class “{control}”.";
+            "pv-2 にはクラスがない。PVC のクラスも「{control}」にすると、どの PV になるだろう。",
+            "pv-2 has no class. Which PV does the PVC get if its class is “{control}”?";
         NoClass:
             "pv-2 を使うには、空文字列の {control} を選ぶ。",
             "To get pv-2, choose the empty string, {control}.";

@@ -12,6 +12,8 @@ pub(crate) const BEAT: u32 = 600;
 pub(crate) struct Clock {
     /// The time and the position of each event, and then of the end.
     marks: Vec<(Millis, u32)>,
+    /// The event from which the result of the last click is known.
+    result: usize,
     position: u32,
 }
 
@@ -33,7 +35,17 @@ impl Clock {
             marks.push((pair[1], position));
         }
         marks.push((events[events.len() - 1], position));
-        Clock { marks, position }
+        Clock {
+            marks,
+            result: events.len() - 1,
+            position,
+        }
+    }
+
+    /// Makes an event before the last the one that shows the result. See [`Clock::is_settled`].
+    pub(crate) const fn settling_on(mut self, event: usize) -> Clock {
+        self.result = event;
+        self
     }
 
     /// Extends a clock that stands at its end by `tail`, which plays for `length` milliseconds.
@@ -72,6 +84,12 @@ impl Clock {
         self.position
     }
 
+    /// Returns the position of the first event that is not before `time`.
+    pub(crate) fn position_of(&self, time: Millis) -> u32 {
+        let events = &self.marks[..=self.last_event()];
+        self.marks[events.partition_point(|mark| mark.0 < time)].1
+    }
+
     fn length(&self) -> u32 {
         self.span(self.last_event()).end
     }
@@ -86,9 +104,9 @@ impl Clock {
         self.event_at(self.position)
     }
 
-    /// Returns whether the last event has happened.
+    /// Returns whether the event that shows the result has happened. That is usually the last one.
     pub(crate) fn is_settled(&self) -> bool {
-        self.event() == self.last_event()
+        self.event() >= self.result
     }
 
     pub(super) fn is_over(&self) -> bool {

@@ -28,6 +28,8 @@ pub(crate) struct Demo<S: State> {
     has_discovered: bool,
     /// Changes whenever the motion must start again.
     pub(super) run: usize,
+    /// How often the reader has used a control, other than those of the clock.
+    pub(super) actions: usize,
     /// The last step, if it was a click.
     last_click: Option<S::Click>,
     /// Whether `last_click` is part of the last undo step, so that the next click may continue it.
@@ -38,6 +40,8 @@ pub(crate) struct Demo<S: State> {
     future: Vec<AttrValue>,
     /// One bit for each discovery that the reader has made, from the lowest. Undo does not affect it.
     pub(crate) found: u32,
+    /// The value of `found` before the last step.
+    found_earlier: u32,
 }
 
 impl<S: State> Demo<S> {
@@ -59,11 +63,13 @@ impl<S: State> Demo<S> {
             has_played: false,
             is_result_pending: false,
             run: 0,
+            actions: 0,
             last_click: None,
             is_step_open: false,
             opening: Rc::new(opening),
             future: Vec::new(),
             found,
+            found_earlier: found,
         };
         demo.observe();
         demo
@@ -74,13 +80,18 @@ impl<S: State> Demo<S> {
         self.past.len()
     }
 
-    /// Returns the discoveries that the reader has not made yet, in teaching order.
+    /// Returns the discoveries that the reader has neither made nor got ahead of, in teaching order.
     fn undiscovered(&self) -> impl Iterator<Item = S::Discovery> {
         let discoveries = self.state.discoveries().into_iter().enumerate();
-        discoveries.filter_map(|(bit, discovery)| (self.found >> bit & 1 == 0).then_some(discovery))
+        discoveries.filter_map(|(bit, discovery)| {
+            let this_and_later = self.found >> bit;
+            let is_found = this_and_later & 1 == 1;
+            let is_passed = this_and_later != 0 && self.state.is_prelude(discovery);
+            (!is_found && !is_passed).then_some(discovery)
+        })
     }
 
-    /// Returns whether the reader has made every discovery.
+    /// Returns whether no discovery is left for the reader.
     pub(crate) fn is_complete(&self) -> bool {
         self.undiscovered().next().is_none()
     }
@@ -216,6 +227,11 @@ impl<S: State> Reducible for Demo<S> {
                 }
             }
         }
+        // The reader has interrupted a running system, so its result has never happened.
+        if S::IS_LIVE && self.is_result_pending {
+            demo.found &= self.found_earlier;
+        }
+        demo.found_earlier = demo.found;
         demo.code = demo.state.permalink().into();
         let has_changed = demo.code != self.code;
         demo.is_step_open = !is_new_step || has_changed;
@@ -231,6 +247,7 @@ impl<S: State> Reducible for Demo<S> {
             is_playing: false,
             has_played: false,
             run: demo.run + 1,
+            actions: demo.actions + 1,
             last_click,
             ..demo
         })

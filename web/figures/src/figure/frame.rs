@@ -2,6 +2,7 @@
 
 use super::demo::Demo;
 use super::drag::use_drag;
+use super::feedback::use_feedback_in_view;
 use super::motion::{Cue, Motion, is_reduced};
 use super::player::Player;
 use super::state::{Action, Context, Playback, State, Tool};
@@ -76,7 +77,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             on_playback.clone(),
             Callback::from(move |it| {
                 click.emit(it);
-                if !is_reduced() {
+                if S::IS_LIVE || !is_reduced() {
                     on_playback.emit(Playback::Start);
                 }
             }),
@@ -130,7 +131,8 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         on_click,
         clock: demo.clock.clone(),
     });
-    let figure = use_node_ref();
+    let (figure, feedback) = (use_node_ref(), use_node_ref());
+    use_feedback_in_view(feedback.clone(), demo.actions);
     let mut root = html! {
         <section
             class={classes!("figure-root", view.class)}
@@ -147,9 +149,9 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             </header>
             { view.body }
             if let Some(clock) = demo.clock.clone() {
-                <Player {lang} {clock} {is_playing} {suggested} figure={&figure} dispatch={on_playback} />
+                <Player {lang} {clock} {is_playing} can_step={!S::IS_LIVE} {suggested} figure={&figure} dispatch={on_playback} />
             }
-            <div class="feedback">
+            <div class="feedback" ref={feedback}>
                 { view.verdict }
                 { view.evidence.as_deref().map(transcript) }
                 <HintOrTakeaway {lang} {hint} takeaway={demo.shows_takeaway().then_some(view.takeaway)} />

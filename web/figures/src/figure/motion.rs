@@ -50,6 +50,8 @@ pub enum Token {
     Data,
     /// An acknowledgment.
     Reply,
+    /// A pod that changes its owner.
+    Pod,
 }
 
 /// How a token follows its route.
@@ -120,6 +122,18 @@ impl Cue {
     }
 }
 
+/// Returns the cues of a click, and more that hold back its verdict, its hint and the outline of the
+/// next control until the last change to the picture. Screen readers are not kept waiting.
+pub(crate) fn with_feedback_last(mut cues: Vec<Cue>) -> Vec<Cue> {
+    if let Some(end) = cues.iter().filter_map(Cue::change).max() {
+        cues.extend([
+            Cue::appear(end, ".feedback"),
+            Cue::change_from(end, ".suggested", r#""outlineColor":"transparent""#),
+        ]);
+    }
+    cues
+}
+
 impl Token {
     const fn class(self) -> &'static str {
         match self {
@@ -127,6 +141,7 @@ impl Token {
             Token::Rejected => "rejected",
             Token::Data => "data",
             Token::Reply => "reply",
+            Token::Pod => "moving-pod",
         }
     }
 }
@@ -191,8 +206,8 @@ pub fn is_reduced() -> bool {
 /// Cues that are about to play, or playing. Dropping this stops them.
 struct Run {
     animator: Rc<Animator>,
-    frame: i32,
-    _on_frame: Closure<dyn FnMut()>,
+    /// The ID of the frame that the cues start in, and its callback.
+    frame: Option<(i32, Closure<dyn FnMut()>)>,
 }
 
 impl Run {
@@ -206,23 +221,28 @@ impl Run {
             animations: RefCell::default(),
             off_screen: RefCell::default(),
         });
+        // Cues that have begun continue those of the last run, so no frame may pass without them.
+        if animator.props.elapsed > 0 {
+            animator.clone().play();
+            let frame = None;
+            return Some(Run { animator, frame });
+        }
         // Measuring the elements needs a layout, so it waits for the frame that needs one anyway.
         let on_frame = Closure::once({
             let animator = animator.clone();
             move || animator.play()
         });
-        let frame = window().request_animation_frame(on_frame.as_ref().unchecked_ref());
-        Some(Run {
-            animator,
-            frame: frame.ok()?,
-            _on_frame: on_frame,
-        })
+        let id = window().request_animation_frame(on_frame.as_ref().unchecked_ref());
+        let frame = Some((id.ok()?, on_frame));
+        Some(Run { animator, frame })
     }
 }
 
 impl Drop for Run {
     fn drop(&mut self) {
-        let _ = window().cancel_animation_frame(self.frame);
+        if let Some((id, _)) = self.frame {
+            let _ = window().cancel_animation_frame(id);
+        }
         self.animator.stop();
     }
 }

@@ -4,8 +4,10 @@ use super::clock::Clock;
 use super::motion::ViewportObserver;
 use super::state::Playback;
 use gloo::events::EventListener;
-use gloo::render::request_animation_frame;
+use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::utils::document;
+use std::cell::Cell;
+use std::rc::Rc;
 use tsunagu_cluster_text::{format_duration, format_seconds};
 use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, texts};
@@ -23,6 +25,7 @@ texts! {
     enum TimeText {
         Elapsed: "経過時間 {time}", "Elapsed: {time}";
         Seconds: "{seconds} 秒", "{seconds} s";
+        Speed: "早送り ×{speed}", "×{speed} speed";
     }
 }
 
@@ -31,6 +34,8 @@ pub(super) struct PlayerProps {
     pub(super) lang: Lang,
     pub(super) clock: Clock,
     pub(super) is_playing: bool,
+    /// Whether there is a button for the next event.
+    pub(super) can_step: bool,
     /// Whether to highlight the button for the next event.
     pub(super) suggested: bool,
     /// The root of the figure.
@@ -48,25 +53,16 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         lang,
         ref clock,
         is_playing,
+        can_step,
         suggested,
         ref dispatch,
         ..
     } = *props;
-    let last_frame = use_mut_ref(|| None);
-    use_effect_with((is_playing, clock.position()), {
-        let dispatch = dispatch.clone();
+    use_effect_with(is_playing, {
+        let on_frame = dispatch.reform(Playback::Advance);
         move |_| {
-            if !is_playing {
-                last_frame.take();
-            }
-            let frame = is_playing.then(|| {
-                request_animation_frame(move |now| {
-                    let now = now as u64;
-                    let elapsed = now.saturating_sub(last_frame.replace(Some(now)).unwrap_or(now));
-                    dispatch.emit(Playback::Advance((elapsed as u32).clamp(1, MAX_FRAME)));
-                })
-            });
-            move || drop(frame)
+            let frames = is_playing.then(|| FrameLoop::start(on_frame));
+            move || drop(frames)
         }
     });
     use_effect_with(is_playing, {
@@ -107,14 +103,48 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
             >
                 <Icon {shape} />
             </button>
-            <Button action="step" {suggested} onclick={dispatch.reform(|()| Playback::Next)}>
-                { step_label.text(lang) }
-            </Button>
+            if can_step {
+                <Button action="step" {suggested} onclick={dispatch.reform(|()| Playback::Next)}>
+                    { step_label.text(lang) }
+                </Button>
+            }
             <span data-role="time">{ elapsed(clock, lang) }</span>
             if is_playing && clock.speed() > 1 {
-                <em aria-hidden="true">{ format!("×{}", clock.speed()) }</em>
+                <em aria-hidden="true">{ fill(TimeText::Speed.text(lang), &[("speed", &clock.speed().to_string())]) }</em>
             }
         </div>
+    }
+}
+
+/// Reports the milliseconds from each animation frame to the next, until this is dropped. It does
+/// not depend on renders, of which Yew may skip some.
+struct FrameLoop {
+    on_frame: Callback<u32>,
+    next_frame: Cell<Option<AnimationFrame>>,
+}
+
+impl FrameLoop {
+    fn start(on_frame: Callback<u32>) -> Rc<FrameLoop> {
+        let frames = Rc::new(FrameLoop {
+            on_frame,
+            next_frame: Cell::default(),
+        });
+        frames.request_frame(None);
+        frames
+    }
+
+    /// `previous` is the timestamp of the last frame, if there was one.
+    fn request_frame(self: &Rc<Self>, previous: Option<u64>) {
+        let frames = Rc::downgrade(self);
+        let frame = request_animation_frame(move |now| {
+            if let Some(frames) = frames.upgrade() {
+                let now = now as u64;
+                let elapsed = now.saturating_sub(previous.unwrap_or(now));
+                frames.request_frame(Some(now));
+                frames.on_frame.emit((elapsed as u32).clamp(1, MAX_FRAME));
+            }
+        });
+        self.next_frame.set(Some(frame));
     }
 }
 

@@ -49,6 +49,10 @@ pub(crate) trait State: Clone + 'static {
     /// Whether a discovery lasts after the state has stopped showing it, as after a reset.
     const KEEPS_DISCOVERIES: bool = true;
 
+    /// Whether the figure is a running system, in which a click happens at the time on the clock.
+    /// Its clock runs with reduced motion too, and has no button that skips to the next event.
+    const IS_LIVE: bool = false;
+
     /// The buttons of the toolbar, unless the figure [is small](State::is_small).
     const TOOLS: Tools = Tools::All;
 
@@ -82,6 +86,12 @@ pub(crate) trait State: Clone + 'static {
     /// Returns what there is to discover, in the order in which the hints teach it. There are at
     /// most 32, and the opening state shows none.
     fn discoveries(&self) -> Vec<Self::Discovery>;
+
+    /// Returns whether a discovery only prepares for the later ones, as a usual case or a mistake
+    /// does. A reader who has made a later one is ahead, and no hint leads back to it.
+    fn is_prelude(&self, _discovery: Self::Discovery) -> bool {
+        false
+    }
 
     /// Returns whether this state shows a discovery, under settings in which it makes its point.
     fn shows(&self, discovery: Self::Discovery) -> bool;
@@ -144,7 +154,8 @@ pub(crate) struct View {
     pub(crate) class: Classes,
     /// Additional `data-*` attributes of the root element. `None` omits one.
     pub(crate) data: Vec<(&'static str, Option<AttrValue>)>,
-    /// The settings, the picture and its controls. Nothing may change its size above a control.
+    /// The picture and its controls. Nothing may change its size above a control. A control goes
+    /// below what it changes, which is then on the screen whenever the control is.
     pub(crate) body: Html,
     /// The result of the last click.
     pub(crate) verdict: Html,

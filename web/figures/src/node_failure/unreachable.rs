@@ -161,7 +161,7 @@ pub(crate) fn orders(cluster: &Cluster, playback: Option<&Clock>) -> Orders {
     orders
 }
 
-/// One cluster: its terminal, its button and its machines.
+/// One cluster: its terminal, its machines and its button.
 struct Picture<'a> {
     cluster: &'a Cluster,
     playback: Option<&'a Clock>,
@@ -189,7 +189,6 @@ impl Picture<'_> {
             <div class="cluster" role="group" aria-label={name} data-failure={cluster.failure.as_str()}>
                 <strong>{ name }</strong>
                 { screen(&kubectl) }
-                { self.button("force", UserAction::Force, Text::Force) }
                 <div class="stages">
                     if !self.is_covered {
                         <div class="volume">
@@ -201,6 +200,7 @@ impl Picture<'_> {
                         { Text::Covered.text(lang) }
                     </p>
                 </div>
+                { self.button("force", UserAction::Force, Text::Force) }
             </div>
         }
     }

@@ -46,10 +46,13 @@ impl State for SingleFailure {
         Discovery::ALL.to_vec()
     }
 
-    /// The failure that is survived only sets up the other, so a reader is not sent back for it.
+    fn is_prelude(&self, discovery: Discovery) -> bool {
+        discovery == Discovery::Survives
+    }
+
     fn shows(&self, discovery: Discovery) -> bool {
         match discovery {
-            Discovery::Survives => self.failed.is_some(),
+            Discovery::Survives => self.failed.is_some() && self.world().leader().is_some(),
             Discovery::Stops => self.world().leader().is_none(),
         }
     }

@@ -4,7 +4,7 @@ mod motion;
 
 use super::diagram::{ClickTarget, Group, MemberSlot};
 use super::picture::{Badge, DomainSwitch, Picture, domain_name, member_name};
-use crate::figure::motion::Cue;
+use crate::figure::motion::{Cue, with_feedback_last};
 use crate::figure::{
     Action, Clock, Context, Figure, Hint, Playback, State, View, figure, verdict_view,
 };
@@ -95,7 +95,7 @@ impl State for Vpn {
     }
 
     fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {
-        motion::cues(&self.state, playback)
+        with_feedback_last(motion::cues(&self.state, playback))
     }
 
     fn outcome(&self) -> &'static str {
@@ -104,6 +104,10 @@ impl State for Vpn {
 
     fn discoveries(&self) -> Vec<Discovery> {
         Discovery::ALL.to_vec()
+    }
+
+    fn is_prelude(&self, discovery: Discovery) -> bool {
+        discovery == Discovery::LocalCommit
     }
 
     fn shows(&self, discovery: Discovery) -> bool {

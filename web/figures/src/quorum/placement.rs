@@ -80,14 +80,17 @@ impl State for Placement {
         Discovery::ALL.to_vec()
     }
 
-    /// The other discoveries only lead up to the puzzle, so solving it settles them too.
+    fn is_prelude(&self, discovery: Discovery) -> bool {
+        discovery != Discovery::ThreeSites
+    }
+
     fn shows(&self, discovery: Discovery) -> bool {
         matches!(
             (discovery, self.layout.finding()),
             (Discovery::SeparateHosts, Finding::MajoritySite(_))
                 | (Discovery::Learner, Finding::Learner)
                 | (Discovery::Voter, Finding::FourVoters)
-                | (_, Finding::NoSinglePoint)
+                | (Discovery::ThreeSites, Finding::NoSinglePoint)
         )
     }
 

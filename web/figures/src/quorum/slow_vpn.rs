@@ -78,6 +78,10 @@ impl State for SlowVpn {
         Discovery::ALL.to_vec()
     }
 
+    fn is_prelude(&self, discovery: Discovery) -> bool {
+        discovery == Discovery::Local
+    }
+
     fn shows(&self, discovery: Discovery) -> bool {
         let without_leader = SlowVpn {
             is_leader_down: true,

@@ -35,6 +35,12 @@ pub enum Shape {
     Copy,
     /// Pauses an animation.
     Pause,
+    /// Switches a machine off or on.
+    Power,
+    /// A user.
+    Person,
+    /// A volume.
+    Disk,
 }
 
 /// Properties for [`Icon`].
@@ -63,6 +69,9 @@ pub fn Icon(props: &IconProps) -> Html {
         Shape::Reset => "M3.2 8a4.8 4.8 0 1 0 1.6-3.6M4.8 1.8v2.8h2.8",
         Shape::Copy => "M6 6h7.5v7.5H6zM10 6V2.5H2.5V10H6",
         Shape::Pause => "M5.5 3.5v9M10.5 3.5v9",
+        Shape::Power => "M8 2.2v5.6M4.8 4.4a5 5 0 1 0 6.4 0",
+        Shape::Person => "M8 2.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 1 0 0-5M3 13.5a5 4 0 0 1 10 0z",
+        Shape::Disk => "M2.5 4.5v7a5.5 2 0 0 0 11 0v-7a5.5 2 0 0 0-11 0 5.5 2 0 0 0 11 0",
         Shape::Link => {
             "M6.7 9.3a2.6 2.6 0 0 0 3.7 0l2.2-2.2a2.6 2.6 0 0 0-3.7-3.7l-.8.8M9.3 6.7a2.6 2.6 0 0 0-3.7 0L3.4 8.9a2.6 2.6 0 0 0 3.7 3.7l.8-.8"
         }

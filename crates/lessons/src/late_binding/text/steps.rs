@@ -50,7 +50,6 @@ texts! {
         StillInUse: "外れても、書き込みは続く。", "Unmounted, but the agent keeps writing.";
         Terminating: "{pod} の終了が始まる。", "{pod} starts to terminate.";
         PodDeleted: "{pod} が emptyDir ごと消える。", "{pod} is deleted with its emptyDir.";
-        PodFinalizerFailed: "Pod にも付けたが、守れなかった。", "The pod's own saved nothing.";
         Wiped:
             "Pod が止まり、kubelet がファイルを消す。",
             "The pod stops. The kubelet wipes {volume}.";
@@ -141,9 +140,6 @@ pub fn narration(run: &GuideRun, frame: &Frame, lang: Lang) -> String {
             still_in_use: true, ..
         } => Some(Narration::StillInUse),
         Event::Unmounted { .. } => Some(Narration::Unmounted),
-        Event::PodDeleted { pod: POD } if run.omission == Some(Omission::ClaimFinalizer) => {
-            Some(Narration::PodFinalizerFailed)
-        }
         Event::PodDeleted { pod: POD } => Some(Narration::PodDeleted),
         _ => None,
     };

@@ -1,0 +1,69 @@
+//! Keeps the feedback on a click in view on a phone.
+//!
+//! A reader meets a figure at the bottom of the screen, and often taps before its feedback has
+//! scrolled into view. Scrolling the page would move the control from under the finger. So the
+//! feedback is drawn above the figure instead, over text that has been read, until the next scroll.
+
+use super::motion::matches_media;
+use gloo::events::EventListener;
+use gloo::utils::window;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// The attribute that `figure.css` moves the feedback by.
+const RAISED: &str = "data-raised";
+
+/// Raises the `feedback` of a figure after each of the reader's `actions`, if it is below the screen.
+#[hook]
+pub(super) fn use_feedback_in_view(feedback: NodeRef, actions: usize) {
+    use_effect_with(actions, move |&actions| {
+        let feedback = feedback.cast::<HtmlElement>().filter(|_| actions > 0);
+        let raised = feedback.and_then(Raised::if_below_screen);
+        move || drop(raised)
+    });
+}
+
+/// Feedback that is drawn above its figure, until the page scrolls or this is dropped.
+struct Raised {
+    feedback: HtmlElement,
+    _on_scroll: EventListener,
+}
+
+impl Raised {
+    /// Returns `None` if the verdict is on the screen already, or there is no room above the figure.
+    fn if_below_screen(feedback: HtmlElement) -> Option<Raised> {
+        if !matches_media("(max-width: 600px)") {
+            return None;
+        }
+        let verdict = feedback.first_element_child()?.get_bounding_client_rect();
+        let figure = feedback.parent_element()?.get_bounding_client_rect();
+        let is_below_screen = verdict.bottom() > window().inner_height().ok()?.as_f64()?;
+        if !is_below_screen || figure.top() < f64::from(feedback.offset_height()) {
+            return None;
+        }
+        let top = feedback.get_bounding_client_rect().top();
+        for (name, distance) in [("--to-figure", top - figure.top()), ("--to-screen", top)] {
+            let pixels = format!("{}px", distance as i32);
+            feedback.style().set_property(name, &pixels).ok()?;
+        }
+        feedback.set_attribute(RAISED, "").ok()?;
+        let on_scroll = EventListener::once(&window(), "scroll", {
+            let feedback = feedback.clone();
+            move |_| lower(&feedback)
+        });
+        Some(Raised {
+            feedback,
+            _on_scroll: on_scroll,
+        })
+    }
+}
+
+impl Drop for Raised {
+    fn drop(&mut self) {
+        lower(&self.feedback);
+    }
+}
+
+fn lower(feedback: &HtmlElement) {
+    let _ = feedback.remove_attribute(RAISED);
+}
