@@ -7,7 +7,7 @@
 //! - [`quorum`](tsunagu_model::quorum) for etcd leadership and reachability,
 //! - [`cluster`](tsunagu_model::cluster) for controllers, kubelets and pods.
 //!
-//! The figures are [`inquiry`] and [`request_path`].
+//! The figures are [`inquiry`] and [`request_path`]. Both show the smaller cluster of the [`shop`].
 //!
 //! This module adds only the rules that connect them: which requests each load balancer can serve,
 //! and what depends on a failed storage backend.
@@ -32,8 +32,8 @@
 //! # Simplifications
 //!
 //! - There are no readiness probes, so a hung pod remains an endpoint.
-//! - CSI calls succeed while the storage backend is down, although the pod cannot use the volume.
-//!   The backend loses no data.
+//! - CSI calls for a disk succeed while the storage backend is down, although the pod cannot use the
+//!   volume. Only a pod with a file share fails to start. The backend loses no data.
 //! - Load is not modeled, so the remaining nodes always have enough capacity.
 //! - Storage backends and load balancers never fail partially, and health checks react instantly.
 //! - Users reach any load balancer that is up. No user is inside a partitioned site.
@@ -49,13 +49,14 @@ mod report;
 pub mod request_path;
 mod rule;
 mod service;
+pub mod shop;
 mod simulation;
 pub mod text;
 mod world;
 
 pub use advice::{RunbookStep, runbook_steps};
 pub use example::Example;
-pub use layout::{AppSpec, Layout, Machine, MachineRole};
+pub use layout::{AppSpec, Layout, Machine, MachineRole, VolumeKind};
 pub use report::{LoadBalancerReport, OutageReport, Recovery, VolumeReport, WorkloadReport};
 pub use rule::{Rejection, Rule};
 pub use service::{Availability, Outcome};

@@ -1,8 +1,9 @@
 //! Two small example clusters with similar machines and different placements of the etcd members.
 
-use super::layout::{AppSpec, Layout, Machine, MachineRole};
+use super::layout::{AppSpec, Layout, Machine, MachineRole, VolumeKind};
 use super::simulation::Outage;
 use super::world::{Command, World};
+use alloc::vec::Vec;
 use strum::{VariantArray, VariantNames};
 use tsunagu_model::Model;
 use tsunagu_model::names::Name;
@@ -103,10 +104,47 @@ const THREE_SITE_LINKS: LinkTable = &[
 const LINK_ROUND_TRIP: Millis = Millis(20);
 
 /// The infrastructure of an example.
-struct Tables {
-    machines: MachineTable,
-    domains: DomainTable,
-    links: LinkTable,
+pub(super) struct Tables {
+    pub(super) machines: MachineTable,
+    pub(super) domains: DomainTable,
+    pub(super) links: LinkTable,
+}
+
+impl Tables {
+    /// Returns the layout in which these workloads run on the infrastructure.
+    pub(super) fn layout(self, workloads: Vec<AppSpec>) -> Layout {
+        let Tables {
+            machines,
+            domains,
+            links,
+        } = self;
+        let id = |name: &str| {
+            let index = domains.iter().position(|&(other, _)| other == name);
+            DomainId::numbered(index.unwrap_or_default() as u8)
+        };
+        let domain = |&(name, kind): &(&str, DomainKind)| Domain {
+            name: name.into(),
+            kind,
+        };
+        let group = |group: &&[&str]| group.iter().map(|name| id(name)).collect::<Domains>();
+        let machine = |&(name, role, dependencies): &(&str, MachineRole, Location)| Machine {
+            name: Name::new_unchecked(name),
+            role,
+            dependencies: Dependencies(dependencies.iter().map(group).collect()),
+        };
+        let link = |&(a, b, via): &(&str, &str, &str)| Link {
+            ends: LinkEnds::Domains(id(a), id(b)),
+            dependencies: Dependencies::all([id(via)]),
+            round_trip: LINK_ROUND_TRIP,
+        };
+        Layout::new(
+            domains.iter().map(domain).collect(),
+            machines.iter().map(machine).collect(),
+            links.iter().map(link).collect(),
+            workloads,
+        )
+        .expect("the example layouts are valid")
+    }
 }
 
 impl Example {
@@ -148,39 +186,15 @@ impl Example {
     /// volume, in sites B and A respectively.
     #[must_use]
     pub fn layout(self) -> Layout {
-        let Tables {
-            machines,
-            domains,
-            links,
-        } = self.tables();
-        let id = |name: &str| {
-            let index = domains.iter().position(|&(other, _)| other == name);
-            DomainId::numbered(index.unwrap_or_default() as u8)
-        };
-        let domain = |&(name, kind): &(&str, DomainKind)| Domain {
-            name: name.into(),
-            kind,
-        };
-        let group = |group: &&[&str]| group.iter().map(|name| id(name)).collect::<Domains>();
-        let machine = |&(name, role, dependencies): &(&str, MachineRole, Location)| Machine {
-            name: Name::new_unchecked(name),
-            role,
-            dependencies: Dependencies(dependencies.iter().map(group).collect()),
-        };
-        let link = |&(a, b, via): &(&str, &str, &str)| Link {
-            ends: LinkEnds::Domains(id(a), id(b)),
-            dependencies: Dependencies::all([id(via)]),
-            round_trip: LINK_ROUND_TRIP,
-        };
         let app = |name, replicas| AppSpec {
             name: Name::new_unchecked(name),
             stateful: false,
             replicas,
-            has_volume: true,
+            volume: Some(VolumeKind::Disk),
         };
         let workloads = [
             AppSpec {
-                has_volume: false,
+                volume: None,
                 ..app("web", 3)
             },
             AppSpec {
@@ -190,14 +204,7 @@ impl Example {
             app("shop", 1),
             app("wiki", 1),
         ];
-
-        Layout::new(
-            domains.iter().map(domain).collect(),
-            machines.iter().map(machine).collect(),
-            links.iter().map(link).collect(),
-            workloads.into(),
-        )
-        .expect("the example layouts are valid")
+        self.tables().layout(workloads.into())
     }
 
     /// Returns the state before any outage.

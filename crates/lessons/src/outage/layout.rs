@@ -1,12 +1,13 @@
 //! The physical layout of a cluster: its machines, their dependencies and its workloads.
 
 use alloc::vec::Vec;
-use tsunagu_model::cluster::{self, VolumeSpec};
+use tsunagu_model::cluster::{self, ClaimSpec, CsiDriver, StorageClass, VolumeSpec, examples};
 use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::quorum::{
     Dependencies, Domain, DomainId, DomainKind, Domains, InvalidPlacement, Link, Member, MemberId,
     Numbered, Placement, Reachability,
 };
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 
 /// The role of a machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -52,9 +53,58 @@ pub struct AppSpec {
     pub stateful: bool,
     /// The desired number of pods.
     pub replicas: u32,
-    /// Whether the workload uses ReadWriteOnce volumes: one per pod for a StatefulSet, or a shared
-    /// one for a Deployment.
-    pub has_volume: bool,
+    /// The kind of its volumes, if it has any: one per pod for a StatefulSet, or a shared one for a
+    /// Deployment.
+    pub volume: Option<VolumeKind>,
+}
+
+/// The kind of a volume. Either kind can be used only in the site that it is provisioned in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum VolumeKind {
+    /// A ReadWriteOnce disk, which must be detached from one node before another can use it.
+    Disk,
+    /// A ReadWriteMany file share, which needs no attach.
+    FileShare,
+}
+
+impl VolumeKind {
+    /// Returns the name of the CSI driver, which its StorageClass has too.
+    fn name(self) -> Name {
+        Name::new_unchecked(match self {
+            VolumeKind::Disk => "disk",
+            VolumeKind::FileShare => "nfs",
+        })
+    }
+
+    pub(super) fn driver(self) -> CsiDriver {
+        let disk = CsiDriver::disk(self.name());
+        match self {
+            VolumeKind::Disk => disk,
+            VolumeKind::FileShare => CsiDriver {
+                topology_key: disk.topology_key,
+                ..CsiDriver::file(self.name())
+            },
+        }
+    }
+
+    pub(super) fn storage_class(self) -> StorageClass {
+        StorageClass {
+            binding_mode: VolumeBindingMode::WaitForFirstConsumer,
+            ..StorageClass::new(self.name(), self.name())
+        }
+    }
+
+    pub(super) fn claim(self, name: &str) -> ClaimSpec {
+        let mode = match self {
+            VolumeKind::Disk => AccessMode::ReadWriteOnce,
+            VolumeKind::FileShare => AccessMode::ReadWriteMany,
+        };
+        ClaimSpec {
+            class: Some(self.name()),
+            access_modes: mode.into(),
+            ..examples::claim(name)
+        }
+    }
 }
 
 /// A cluster and the infrastructure that it runs on. Each site is a zone.
@@ -186,6 +236,22 @@ impl Layout {
             .find(|&storage| is_usable_in(self.site(storage)))
     }
 
+    /// Returns the storage backend of each file share that a pod's PVCs are bound to.
+    pub(super) fn file_servers(
+        &self,
+        world: &cluster::World,
+        pod: &cluster::Pod,
+    ) -> impl Iterator<Item = usize> {
+        let volume_of = |claim| {
+            let claim = world.claim(world.claim_named(&pod.spec.namespace, claim)?)?;
+            Some(&world.volume(claim.volume?)?.spec)
+        };
+        let volumes = pod.spec.claims.iter().filter_map(volume_of);
+        volumes
+            .filter(|volume| volume.driver == VolumeKind::FileShare.name())
+            .filter_map(|volume| self.storage_of(world, volume))
+    }
+
     /// Returns the index of a worker node among the machines.
     pub(super) fn node_machine(&self, node: NodeId) -> Option<usize> {
         self.machines_with_role(MachineRole::Node).nth(node.index())
@@ -210,6 +276,7 @@ impl Layout {
 }
 
 /// Which machines are up and can reach each other at one instant.
+#[derive(Clone)]
 pub(super) struct Connectivity(Reachability);
 
 impl Connectivity {

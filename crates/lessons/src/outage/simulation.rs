@@ -8,7 +8,8 @@ use alloc::vec;
 use alloc::vec::Vec;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    self, Command, EventKind, InitialState, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec, examples,
+    self, Command, EventKind, InitialState, NodeSpec, Operation, PodId, PodSpec, WorkloadKind,
+    WorkloadSpec,
 };
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::quorum::{self, Domains, Event, Settings, WritePause};
@@ -68,6 +69,7 @@ pub struct Checkpoint {
 }
 
 /// The result of one simulation.
+#[derive(Clone)]
 pub(super) struct SimulationResult {
     /// Whether the API is writable.
     pub(super) writable: TimeSeries<bool>,
@@ -89,8 +91,9 @@ struct Stage {
 }
 
 /// The quorum and cluster models, kept in sync during an outage.
-pub(super) struct Simulation<'l> {
-    layout: &'l Layout,
+#[derive(Clone)]
+pub(super) struct Simulation {
+    layout: Layout,
     /// The machine index of each worker node.
     nodes: Vec<usize>,
     connectivity: Connectivity,
@@ -99,6 +102,8 @@ pub(super) struct Simulation<'l> {
     timing_case: TimingCase,
     quorum: quorum::World,
     cluster: cluster::World,
+    /// The pods that cannot start, because their file server is down.
+    stalled_pods: Vec<PodId>,
     result: SimulationResult,
 }
 
@@ -108,7 +113,7 @@ pub(super) fn simulate(
     outage: &Outage,
     timing_case: TimingCase,
 ) -> SimulationResult {
-    let mut simulation = Simulation::new(layout, timing_case);
+    let mut simulation = Simulation::new(layout.clone(), timing_case);
     let stages = stages(layout, outage, timing_case);
     let end_time = outage.duration.map_or(PERMANENT_OUTAGE_PERIOD, |duration| {
         duration + POST_RECOVERY_PERIOD
@@ -154,12 +159,12 @@ fn stages(layout: &Layout, outage: &Outage, timing_case: TimingCase) -> Vec<Stag
     stages
 }
 
-impl<'l> Simulation<'l> {
+impl Simulation {
     /// Creates a simulation of the healthy cluster.
-    pub(super) fn new(layout: &'l Layout, timing_case: TimingCase) -> Simulation<'l> {
+    pub(super) fn new(layout: Layout, timing_case: TimingCase) -> Simulation {
         let quorum = quorum::World::new(layout.etcd_placement().clone(), Settings::default(), None)
             .expect("only an explicit leader can be invalid");
-        let cluster = steady_state(layout, timing_case);
+        let cluster = steady_state(&layout, timing_case);
         let checkpoint = Checkpoint {
             at: Millis::ZERO,
             failed: Domains::EMPTY,
@@ -167,7 +172,6 @@ impl<'l> Simulation<'l> {
             cluster: cluster.clone(),
         };
         let mut simulation = Simulation {
-            layout,
             nodes: layout.machines_with_role(MachineRole::Node).collect(),
             connectivity: layout.connectivity(Domains::EMPTY),
             failed: Domains::EMPTY,
@@ -175,6 +179,7 @@ impl<'l> Simulation<'l> {
             timing_case,
             quorum,
             cluster,
+            stalled_pods: Vec::new(),
             result: SimulationResult {
                 writable: vec![(Millis::ZERO, true)],
                 working: vec![Vec::new(); layout.workloads().len()],
@@ -186,6 +191,7 @@ impl<'l> Simulation<'l> {
                 during_outage: checkpoint.clone(),
                 end: checkpoint,
             },
+            layout,
         };
         simulation.sample();
         simulation
@@ -200,8 +206,50 @@ impl<'l> Simulation<'l> {
         }
     }
 
-    fn now(&self) -> Millis {
+    pub(super) const fn layout(&self) -> &Layout {
+        &self.layout
+    }
+
+    pub(super) const fn quorum(&self) -> &quorum::World {
+        &self.quorum
+    }
+
+    pub(super) const fn cluster(&self) -> &cluster::World {
+        &self.cluster
+    }
+
+    /// Returns the failure domains that are down.
+    pub(super) const fn failed(&self) -> Domains {
+        self.failed
+    }
+
+    /// Returns the time since the start of the simulation.
+    pub(super) fn now(&self) -> Millis {
         self.cluster.now() - self.start_time
+    }
+
+    /// Returns the current availability of a workload through a load balancer. Both are indices, in
+    /// layout order.
+    pub(super) fn availability(&self, balancer: usize, workload: usize) -> Availability {
+        let latest = self.result.served[balancer][workload].last();
+        latest.expect("the start is sampled").1
+    }
+
+    /// Returns the events of both models so far.
+    pub(super) fn into_events(self) -> Vec<TimedEvent> {
+        self.result.events
+    }
+
+    /// Takes exactly these domains down from now on.
+    pub(super) fn set_failed(&mut self, failed: Domains) {
+        let at = self.now();
+        self.begin_stage(&Stage { at, failed });
+        self.advance_by(Millis::ZERO);
+    }
+
+    /// Lets this much time pass.
+    pub(super) fn advance_by(&mut self, duration: Millis) {
+        self.advance_to(self.now() + duration);
     }
 
     fn record_event(&mut self, at: Millis, event: ModelEvent) {
@@ -221,6 +269,7 @@ impl<'l> Simulation<'l> {
             self.apply_to_quorum(&quorum::Command::Repair(restored), stage.at);
         }
         self.update_power();
+        self.update_stalled_pods();
 
         // `write_pause` describes the last command of the quorum model, so it is stale if this
         // stage applied none.
@@ -288,6 +337,23 @@ impl<'l> Simulation<'l> {
         }
     }
 
+    /// Keeps a pod from starting for as long as the server of its file share is down. This stalls the
+    /// start instead of the mount, because the model creates a pod and mounts its share in one step.
+    fn update_stalled_pods(&mut self) {
+        let pods = self.cluster.pods().filter(|(_, pod)| {
+            let mut servers = self.layout.file_servers(&self.cluster, pod);
+            !pod.process_running && servers.any(|server| !self.connectivity.is_up(server))
+        });
+        let stalled = Vec::from_iter(pods.map(|(id, _)| id));
+        let earlier = core::mem::replace(&mut self.stalled_pods, stalled.clone());
+        for &pod in stalled.iter().filter(|pod| !earlier.contains(pod)) {
+            self.apply_to_cluster(&Command::Stall(Operation::Start(pod)));
+        }
+        for &pod in earlier.iter().filter(|pod| !stalled.contains(pod)) {
+            self.apply_to_cluster(&Command::Repair(Operation::Start(pod)));
+        }
+    }
+
     /// Updates which nodes can reach an API server. Only called while etcd has a leader.
     fn update_connectivity(&mut self) {
         for index in 0..self.nodes.len() {
@@ -325,7 +391,7 @@ impl<'l> Simulation<'l> {
     }
 
     fn apply_to_cluster(&mut self, command: &Command) {
-        // Power, network and clock commands are never rejected.
+        // Power, network, stall and clock commands are never rejected.
         for event in self.cluster.apply(command).unwrap_or_default() {
             let at = event.at - self.start_time;
             // Omit bookkeeping events, which would only clutter the report.
@@ -340,22 +406,31 @@ impl<'l> Simulation<'l> {
 
     /// Advances the cluster to `end`, and samples the state at every wakeup.
     fn advance_to(&mut self, end: Millis) {
-        let end = self.start_time + end;
         self.apply_to_cluster(&Command::Advance(Millis::ZERO));
         self.sample();
         for _ in 0..MAX_WAKEUPS {
-            let next = self.cluster.next_wakeup().unwrap_or(end).min(end);
-            let now = self.cluster.now();
-            if next <= now {
+            if !self.advance_to_wakeup(end) {
                 return;
             }
-            self.apply_to_cluster(&Command::Advance(next - now));
-            self.sample();
         }
         debug_assert!(
-            self.cluster.now() >= end,
+            self.now() >= end,
             "the stage did not end within {MAX_WAKEUPS} wakeups"
         );
+    }
+
+    /// Advances the cluster to its next wakeup, or to `end` if that comes first, and samples the
+    /// state. Returns `false` if there was no time left to advance.
+    pub(super) fn advance_to_wakeup(&mut self, end: Millis) -> bool {
+        let end = self.start_time + end;
+        let next = self.cluster.next_wakeup().unwrap_or(end).min(end);
+        let now = self.cluster.now();
+        if next > now {
+            self.apply_to_cluster(&Command::Advance(next - now));
+            self.update_stalled_pods();
+            self.sample();
+        }
+        next > now
     }
 
     /// Records the current number of working pods and the availability of each workload.
@@ -426,9 +501,12 @@ fn steady_state(layout: &Layout, timing_case: TimingCase) -> cluster::World {
         zone: layout.zone(index),
         ..NodeSpec::new(layout.machines()[index].name.clone())
     };
+    let mut kinds = Vec::from_iter(layout.workloads().iter().filter_map(|it| it.volume));
+    kinds.sort_unstable();
+    kinds.dedup();
     let initial_state = InitialState {
-        drivers: [cluster::CsiDriver::disk(Name::new_unchecked("disk"))].into(),
-        classes: [examples::storage_class()].into(),
+        drivers: kinds.iter().map(|kind| kind.driver()).collect(),
+        classes: kinds.iter().map(|kind| kind.storage_class()).collect(),
         nodes: layout
             .machines_with_role(MachineRole::Node)
             .map(node)
@@ -439,8 +517,8 @@ fn steady_state(layout: &Layout, timing_case: TimingCase) -> cluster::World {
     let mut world = cluster::World::new(initial_state).expect("the machine names are unique");
     for workload in layout.workloads() {
         let mut claim_names = Vec::new();
-        if workload.has_volume && !workload.stateful {
-            let claim = examples::claim(&(String::from("data-") + workload.name.as_str()));
+        if let Some(kind) = workload.volume.filter(|_| !workload.stateful) {
+            let claim = kind.claim(&(String::from("data-") + workload.name.as_str()));
             claim_names.push(claim.name.clone());
             // Workload names are unique, so PVC names are too.
             let _ = world.apply(&Command::CreateClaim(claim));
@@ -467,11 +545,8 @@ fn workload_spec(workload: &AppSpec, claim_names: Vec<Name>) -> WorkloadSpec {
             max_unavailable: 0,
         }
     };
-    let claim_templates = if workload.stateful && workload.has_volume {
-        vec![examples::claim("data")]
-    } else {
-        Vec::new()
-    };
+    let template_kind = workload.volume.filter(|_| workload.stateful);
+    let claim_templates = Vec::from_iter(template_kind.map(|kind| kind.claim("data")));
     WorkloadSpec {
         claim_templates,
         ..WorkloadSpec::new(

@@ -49,7 +49,7 @@ impl World {
     /// Returns the state of the quorum and cluster models before any outage.
     #[must_use]
     pub fn healthy_checkpoint(&self) -> Checkpoint {
-        Simulation::new(&self.layout, TimingCase::Typical).checkpoint()
+        Simulation::new(self.layout.clone(), TimingCase::Typical).checkpoint()
     }
 
     /// Returns the failure domain with the given name.
