@@ -6,6 +6,8 @@ use tsunagu_figures::terminal::{self, Terminal};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::Scenario as _;
 use tsunagu_lessons::late_binding::steps::{GuideRun, Omission};
+use tsunagu_lessons::outage::request_path::Run;
+use tsunagu_lessons::outage::shop::Part;
 use tsunagu_lessons::volumes::{Cluster, Scene, Session, Settings};
 use tsunagu_lessons::{node_failure, reclaim, rollout};
 use tsunagu_model::time::TimingCase;
@@ -143,9 +145,17 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ),
     ("Writes continue", &["true"]),
     ("stops writes", &["m1 Ready", "m3 Ready"]),
-    ("orders go through", &["Running node-b1"]),
+    ("writes each order to its disk", &["Running node-b1"]),
+    ("kubectl fails", &["no leader", "! true"]),
+    (
+        "shop-2 on node-b2",
+        &["shop-2 Running node-b2", "node-b1 NotReady"],
+    ),
     ("load balancer cannot reach", &["node-b1 NotReady"]),
-    ("has no other node", &["node-b1 NotReady", "Pending"]),
+    (
+        "has no node left",
+        &["node-b1 NotReady", "node-a1 Ready", "Pending"],
+    ),
 ];
 
 /// Checks states against [`CLAIMS`], and records the phrases that occurred.
@@ -209,6 +219,7 @@ fn every_figure_agrees_with_its_panel() {
         .chain(rollout_states())
         .chain(reclaim_states())
         .chain(node_failure_states())
+        .chain([&[Part::Vpn][..], &Part::NODES].map(|parts| Run::after(parts).permalink()))
         .chain(Omission::ALL.map(|omission| GuideRun::permalink(&[omission])))
     {
         checker.check(&code);

@@ -75,7 +75,10 @@ pub const CLUSTER: Bundle = Bundle {
 pub const OUTAGE: Bundle = Bundle {
     name: "outage",
     figures: &[outage::FIGURE, outage::request_path::FIGURE],
-    style: include_str!("outage/outage.css"),
+    style: concat!(
+        include_str!("outage/outage.css"),
+        include_str!("outage/drawing.css"),
+    ),
 };
 
 /// The figures that run only the `sandbox` or the `quorum` simulator.

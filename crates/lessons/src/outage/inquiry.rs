@@ -1,7 +1,8 @@
 //! The `outage` figure: two shops, of which only the one with the alarming dashboard takes orders.
 //! The reader bets on one, and then looks for the part that broke the other.
 
-use super::request_path::Part;
+use super::request_path::Run;
+use super::shop::{Part, Status};
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -11,7 +12,12 @@ use strum::IntoStaticStr;
 /// The figure's name in permalinks.
 pub const SLUG: &str = "outage";
 
-/// A copy of the `shop` app, in a cluster of its own.
+/// The parts that an order passes through, in order. The reader can inspect these.
+pub const PATH: [Part; 4] = [Part::LoadBalancer, Part::Vpn, Part::NodeB1, Part::Storage];
+/// The part that is down in the cluster of the first shop.
+pub const CAUSE: Part = Part::Storage;
+
+/// A copy of the [`shop`](super::shop), in a cluster of its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 pub enum Shop {
@@ -25,13 +31,14 @@ impl Shop {
     /// Both shops.
     pub const ALL: [Shop; 2] = [Shop::First, Shop::Second];
 
-    /// Returns the part of its cluster that is down.
+    /// Simulates the failure in its cluster, and returns the result.
     #[must_use]
-    pub const fn broken_part(self) -> Part {
-        match self {
-            Shop::First => Part::Storage,
-            Shop::Second => Part::Etcd,
-        }
+    pub fn status(self) -> Status {
+        let failed: &[Part] = match self {
+            Shop::First => &[CAUSE],
+            Shop::Second => &[Part::M1, Part::M2],
+        };
+        Run::after(failed).result().clone()
     }
 }
 
@@ -80,7 +87,7 @@ impl Inquiry {
     /// Returns whether the reader has found the part that broke the first shop.
     #[must_use]
     pub fn is_solved(&self) -> bool {
-        self.has_tried(Click::Inspect(Shop::First.broken_part()))
+        self.has_tried(Click::Inspect(CAUSE))
     }
 
     /// Returns a link to this state.
@@ -99,7 +106,7 @@ impl Inquiry {
         };
         let is_drawn = |click: &Click| match click {
             Click::Order(_) => true,
-            Click::Inspect(part) => Part::PATH.contains(part) && inquiry.untried_order().is_none(),
+            Click::Inspect(part) => PATH.contains(part) && inquiry.untried_order().is_none(),
         };
         let is_valid = inquiry.clicks.iter().all(is_drawn);
         is_valid.then_some(inquiry).ok_or(LinkError::InvalidState)
@@ -109,28 +116,34 @@ impl Inquiry {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::outage::request_path::Status;
 
     #[test]
     fn the_shop_that_looks_healthy_is_down_and_the_other_works() {
-        let [a, b] = Shop::ALL.map(|shop| Status::new(Some(shop.broken_part())));
+        let [a, b] = Shop::ALL.map(Shop::status);
         assert_eq!(
-            (a.members_up, a.has_quorum, a.is_pod_ready, a.is_served()),
+            (
+                a.members_up(),
+                a.has_quorum(),
+                a.is_pod_ready,
+                a.is_served()
+            ),
             (3, true, true, false)
         );
         assert_eq!(
-            (b.members_up, b.has_quorum, b.is_served()),
+            (b.members_up(), b.has_quorum(), b.is_served()),
             (1, false, true)
         );
     }
 
     /// The verdicts tell the reader that the dashboard rules out the other parts.
     #[test]
-    fn no_other_part_on_the_path_fails_with_a_healthy_dashboard() {
-        for part in [Part::Vpn, Part::Node] {
-            assert!(!Status::new(Some(part)).is_pod_ready, "{part:?}");
+    fn no_other_part_on_the_path_closes_the_shop_with_a_healthy_dashboard() {
+        for part in PATH {
+            let run = Run::after(&[part]);
+            let status = run.result();
+            let is_hidden = status.has_api() && status.is_pod_ready && !status.is_served();
+            assert_eq!(is_hidden, part == CAUSE, "{part:?}");
         }
-        assert!(!Status::new(Some(Part::LoadBalancer)).has_api);
     }
 
     #[test]
@@ -140,7 +153,7 @@ mod tests {
         };
         let [first, second] = Shop::ALL.map(Click::Order);
         assert!(parse(&[first, second, Click::Inspect(Part::Vpn)]));
-        assert!(!parse(&[first, second, Click::Inspect(Part::Etcd)]));
+        assert!(!parse(&[first, second, Click::Inspect(Part::M1)]));
         assert!(!parse(&[first, Click::Inspect(Part::Vpn)]));
     }
 }

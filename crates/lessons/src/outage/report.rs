@@ -303,13 +303,6 @@ impl Checkpoint {
             .collect()
     }
 
-    /// Returns whether the API lists a ready pod of the workload.
-    #[must_use]
-    pub fn has_ready_pod(&self, workload: WorkloadId) -> bool {
-        let mut pods = self.cluster.pods();
-        pods.any(|(_, pod)| pod.ready && !pod.removed && is_owned_by(pod, workload))
-    }
-
     /// Returns why a workload lacks some of its pods. While the API is not writable, stopped pods
     /// are still listed as running, so this falls back to the blockers of the first stopped pod.
     #[must_use]

@@ -22,7 +22,7 @@ async fn neither_the_bet_nor_the_search_is_given_away() {
     figure.click("[data-part=vpn]").await;
     assert_eq!(
         figure.attributes(".suggested", "data-part"),
-        ["load-balancer", "node", "storage"]
+        ["load-balancer", "node-b1", "storage"]
     );
     assert_eq!(figure.count(".queue"), 0);
     figure.click("[data-part=storage]").await;
@@ -30,25 +30,21 @@ async fn neither_the_bet_nor_the_search_is_given_away() {
 }
 
 #[wasm_bindgen_test]
-async fn requests_depend_on_every_component_except_etcd() {
+async fn the_shop_outlives_the_quorum_but_is_not_repaired_without_it() {
     let figure = MountedFigure::new("request-path").await;
-    for (part, outcome, failed_paths) in [
-        ("etcd", "no-quorum", &["api"][..]),
-        ("load-balancer", "load-balancer-down", &["request", "api"]),
-        ("vpn", "no-route", &["request"]),
-        ("node", "no-working-endpoints", &["request"]),
-        ("storage", "storage-down", &["request"]),
+    for (part, flowing, serving) in [
+        ("m3", &["orders", "applies"][..], &["shop-1"][..]),
+        ("m2", &["orders"], &["shop-1"]),
+        ("node-b1", &[], &[]),
+        ("m2", &["orders", "applies"], &["shop-2"]),
+        ("vpn", &["applies"], &[]),
     ] {
         figure.click(&format!("[data-part={part}]")).await;
-        assert_eq!(figure.outcome(), outcome);
         assert_eq!(
-            figure.count(&format!("li:has([data-part={part}]) .queue i")),
-            4
+            figure.attributes("[data-flows=true]", "data-stream"),
+            flowing
         );
-        assert_eq!(
-            figure.attributes(".path:has([data-works=false])", "data-path"),
-            failed_paths
-        );
+        assert_eq!(figure.attributes("[data-state=ready]", "data-pod"), serving);
     }
     assert!(figure.has_takeaway());
 }

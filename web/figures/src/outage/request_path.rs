@@ -1,92 +1,141 @@
-//! The `request-path` figure: an order and the Kubernetes API depend on different parts.
+//! The `request-path` figure: orders and `kubectl apply` keep flowing while the reader switches
+//! parts off and on.
 
-use super::path::{self, Stop};
+use super::drawing::{self, Drawing};
 use crate::figure::motion::Cue;
 use crate::figure::{Clock, Context, Figure, Hint, State, View, failure_view, figure};
+use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::outage::request_path::{self, Part, Status};
+use tsunagu_lessons::outage::request_path::{Click, Run, SLUG, TICK};
+use tsunagu_lessons::outage::shop::{Part, Status};
 use tsunagu_lessons::outage::text::request_path::{self as messages, Discovery, Label};
 use tsunagu_lessons::permalink::LinkError;
-use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = figure!(request_path::SLUG, Label::Title, Status::new(None));
+pub const FIGURE: Figure = figure!(SLUG, Label::Title, Rc::<Run>::default());
 
-/// The name and the parts of each path.
-const PATHS: [(&str, &[Part]); 2] = [("request", &Part::PATH), ("api", &[Part::Etcd])];
-
-impl State for Status {
-    /// Takes a part down instead of any other or, if it is down, restores it.
-    type Click = Part;
+/// The state is copied for every frame, so it is behind an [`Rc`].
+impl State for Rc<Run> {
+    type Click = Click;
     type Discovery = Discovery;
+
+    const IS_LIVE: bool = true;
 
     fn is_small(&self) -> bool {
         true
     }
 
     fn permalink(&self) -> String {
-        request_path::permalink(self.failed)
+        Run::permalink(self)
     }
 
-    fn restore(&self, body: &str) -> Result<Status, LinkError> {
-        request_path::parse_permalink(body).map(Status::new)
+    fn restore(&self, body: &str) -> Result<Rc<Run>, LinkError> {
+        Run::parse_permalink(body).map(Rc::new)
     }
 
-    fn apply(&mut self, click: Part) {
-        *self = Status::new((self.failed != Some(click)).then_some(click));
+    fn apply(&mut self, click: Click) {
+        Rc::make_mut(self).apply(click);
     }
 
     fn outcome(&self) -> &'static str {
-        Status::outcome(*self)
+        self.result().outcome()
     }
 
     fn discoveries(&self) -> Vec<Discovery> {
         Discovery::ALL.to_vec()
     }
 
+    fn is_prelude(&self, discovery: Discovery) -> bool {
+        matches!(discovery, Discovery::Majority | Discovery::NotReplaced)
+    }
+
     fn shows(&self, discovery: Discovery) -> bool {
-        self.failed == Some(discovery.part())
-    }
-
-    fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Part>> {
-        Some(Hint::click(discovery.part(), discovery.text(lang)))
-    }
-
-    fn motion(&self, _: Option<&Clock>) -> Vec<Cue> {
-        let mut cues = path::requests(PATHS[0].0, !self.is_served());
-        // Without the load balancer, no request sets out for the API.
-        if self.has_api || !self.has_quorum {
-            cues.extend(path::requests(PATHS[1].0, !self.has_quorum));
+        let now = self.result();
+        match discovery {
+            Discovery::Majority => now.has_api() && now.members_up() < Part::MEMBERS.len(),
+            Discovery::NoQuorum => !now.has_quorum() && now.is_served(),
+            Discovery::NotReplaced => awaits_quorum(now),
+            Discovery::Replaced => awaits_quorum(self.previous()) && now.is_served(),
+            Discovery::PathCut => {
+                now.has_quorum() && now.obstacle().is_some_and(|part| !now.is_on(part))
+            }
         }
-        cues
     }
 
-    fn view(&self, context: &Context<Part>) -> View {
-        let (status, lang) = (*self, context.lang);
-        let stop = |&part: &Part| Stop {
-            part,
-            is_down: status.failed == Some(part),
-            note: None,
-            suggested: context.next == Some(part),
-            onclick: context.on_click.reform(move |_| part),
+    fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
+        let (part, step) = next_part(self.result(), discovery)?;
+        let text = messages::hint(step, part, lang);
+        Some(Hint::click(self.click_at_end(part), text))
+    }
+
+    /// Each tick is an event. Before the first click, the clock stands at its start.
+    fn clock(&self) -> Option<Clock> {
+        let times = Vec::from_iter(self.ticks().iter().map(|tick| tick.elapsed));
+        let clock = Clock::new(&times, |_| TICK.0 as u32).settling_on(self.settled_tick());
+        Some(if self.has_clicks() {
+            clock
+        } else {
+            clock.resting_on(0)
+        })
+    }
+
+    fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {
+        let cues = |clock: &Clock| {
+            let tick = clock.event();
+            drawing::cues(&self.ticks()[tick].status, clock.span(tick))
         };
-        let path = |(name, parts): (&'static str, &[Part]), label: Label, works: bool| {
-            let result = if works { Label::Succeeds } else { Label::Fails };
-            let header = html! { <><span>{ label.text(lang) }</span>{ path::result(works, result.text(lang)) }</> };
-            path::view(name, header, parts.iter().map(stop), lang)
+        playback.map(cues).unwrap_or_default()
+    }
+
+    fn view(&self, context: &Context<Click>) -> View {
+        let index = context.clock.as_ref().map_or(0, Clock::event);
+        let (tick, lang) = (&self.ticks()[index], context.lang);
+        let drawing = Drawing {
+            tick,
+            lang,
+            suggested: context.next.map(|click| click.part),
+            on_switch: context
+                .on_click
+                .reform(move |part| Click { part, tick: index }),
         };
         View {
-            class: "outage".into(),
-            body: html! {
-                <div class="paths">
-                    { path(PATHS[0], Label::Request, status.is_served()) }
-                    { path(PATHS[1], Label::Api, status.has_api) }
-                </div>
-            },
-            verdict: failure_view(messages::verdict(status, lang)),
+            class: "request-path".into(),
+            body: drawing.render(),
+            verdict: failure_view(messages::verdict(&tick.status, lang)),
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }
+    }
+}
+
+/// Returns whether the shop has lost its pod, and lacks nothing but quorum to get another.
+fn awaits_quorum(status: &Status) -> bool {
+    let has_node = Part::NODES.iter().any(|&node| status.is_on(node));
+    let has_path = [Part::LoadBalancer, Part::Vpn, Part::Storage].map(|part| status.is_on(part));
+    !status.has_quorum() && !status.has_running_pod() && has_node && has_path == [true; 3]
+}
+
+/// Returns the next part to switch on the way to `goal`, and the discovery that this click makes.
+fn next_part(status: &Status, goal: Discovery) -> Option<(Part, Discovery)> {
+    // The hints stop m3 first and restart it last, so that the quorum outlasts a cut VPN.
+    let mut members = Part::MEMBERS.into_iter();
+    let has_spare_node = Part::NODES.iter().all(|&node| status.is_on(node));
+    let site_a_has_quorum = status.is_on(Part::M1) && status.is_on(Part::M2);
+    match goal {
+        Discovery::Replaced if awaits_quorum(status) => {
+            Some((members.find(|&member| !status.is_on(member))?, goal))
+        }
+        _ if !status.is_served() => None,
+        Discovery::PathCut if site_a_has_quorum => Some((Part::Vpn, goal)),
+        Discovery::PathCut => status.has_quorum().then_some((Part::Storage, goal)),
+        Discovery::NotReplaced | Discovery::Replaced if !has_spare_node => None,
+        _ if status.members_up() == Part::MEMBERS.len() => Some((Part::M3, Discovery::Majority)),
+        Discovery::Majority => None,
+        _ if status.has_quorum() => Some((
+            members.rfind(|&member| status.is_on(member))?,
+            Discovery::NoQuorum,
+        )),
+        _ => Some((status.pod()?.0, Discovery::NotReplaced)),
     }
 }
 
@@ -94,9 +143,47 @@ impl State for Status {
 mod tests {
     use super::*;
     use crate::figure::testing::explore;
+    use crate::figure::{Action, Demo, Playback};
+    use yew::Reducible;
 
     #[test]
     fn the_hints_work_in_every_state() {
-        explore(Status::new(None), &Part::ALL, State::permalink);
+        let tick = usize::MAX;
+        let clicks = Part::ALL.map(|part| Click { part, tick });
+        explore(Rc::<Run>::default(), &clicks, |run| {
+            let status = run.result();
+            let pod = status.pod().map(|(node, pod)| (node as usize, pod.state));
+            (Part::ALL.map(|part| status.is_on(part)), pod)
+        });
+    }
+
+    #[test]
+    fn a_result_that_the_next_click_prevents_is_not_discovered() {
+        let click = |part| Click { part, tick: 0 };
+        let parts = [Part::M1, Part::M2, Part::NodeB1, Part::M1];
+        let restored = Demo::after(Rc::<Run>::default(), parts.map(click));
+        let waiting = restored.reduce(Action::Playback(Playback::Start));
+        let interrupted = waiting.reduce(Action::Click(click(Part::M1)));
+        let (_, hint) = interrupted.hint(Lang::En).expect("a hint");
+        assert!(hint.contains("Quorum takes two members"), "{hint}");
+    }
+
+    #[test]
+    fn the_next_hint_waits_for_the_result_but_not_for_the_end_of_the_flow() {
+        let crash = Click {
+            part: Part::NodeB1,
+            tick: 0,
+        };
+        let result = Demo::after(Rc::<Run>::default(), [crash]);
+        let wait = result.state.settled_tick() as u32 * TICK.0 as u32;
+        let play = |demo: Rc<Demo<_>>, playback| demo.reduce(Action::Playback(playback));
+        let waiting = play(
+            play(result.clone(), Playback::Start),
+            Playback::Advance(wait - 1),
+        );
+        assert_eq!(waiting.suggestion(), None);
+        let flowing = play(waiting, Playback::Advance(1));
+        assert!(flowing.suggestion().is_some());
+        assert_eq!(flowing.suggestion(), result.suggestion());
     }
 }

@@ -6,6 +6,7 @@ use crate::storage::Orders;
 use std::fmt::Write;
 use tsunagu_lessons::node_failure::unreachable;
 use tsunagu_lessons::outage::request_path;
+use tsunagu_lessons::outage::shop::Part;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::volumes::{self, Scene, Session, to_cluster};
 use tsunagu_lessons::{node_failure, outage, pv_binding, reclaim, rollout};
@@ -118,8 +119,15 @@ pub fn outage(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
     if slug != request_path::SLUG {
         return Ok(None);
     }
-    let failed = request_path::parse_permalink(body)?;
-    Ok(Some(during_outage(&request_path::world(failed))))
+    let run = request_path::Run::parse_permalink(body)?;
+    let (now, events) = run.history();
+    let has_load_balancer = run.result().is_on(Part::LoadBalancer);
+    Ok(Some(at_checkpoint(
+        &now,
+        &events,
+        has_load_balancer,
+        |now, history| terminal(&now.cluster, history, &[], &[Nodes, Pods]),
+    )))
 }
 
 /// The [`Observe`](super::Observe) function of [`CLUSTER`](crate::CLUSTER).
@@ -243,21 +251,34 @@ pub fn during_outage(world: &outage::World) -> Terminal {
         return whole_cluster(&world.healthy_checkpoint(), &[]);
     };
     let now = &report.during_outage;
+    let before_recovery = report.events.partition_point(|event| event.at < now.at);
+    let events = &report.events[..before_recovery];
+    at_checkpoint(now, events, report.has_load_balancer(), whole_cluster)
+}
+
+/// Returns the state of etcd if it has no quorum, or else the `tables` of the cluster after these
+/// events.
+fn at_checkpoint(
+    now: &outage::Checkpoint,
+    events: &[outage::TimedEvent],
+    has_load_balancer: bool,
+    tables: fn(&outage::Checkpoint, &[Event]) -> Terminal,
+) -> Terminal {
     if now.quorum.leader().is_none() {
-        return etcd(&now.quorum, report.has_load_balancer());
+        return etcd(&now.quorum, has_load_balancer);
     }
-    let history = report.events.iter().filter_map(|timed| match &timed.event {
-        outage::ModelEvent::Cluster(event) if timed.at < now.at => Some(event.clone()),
-        _ => None,
+    let history = events.iter().filter_map(|timed| match &timed.event {
+        outage::ModelEvent::Cluster(event) => Some(event.clone()),
+        outage::ModelEvent::Quorum(_) => None,
     });
     let is_cut_off = now
         .cluster
         .nodes()
         .any(|(_, node)| node.powered && !node.connected);
-    let bypass = (!report.has_load_balancer()).then_some(Caveat::LoadBalancerDown);
+    let bypass = (!has_load_balancer).then_some(Caveat::LoadBalancerDown);
     Terminal {
         caveat: bypass.or(is_cut_off.then_some(Caveat::CutOff)),
-        ..whole_cluster(now, &Vec::from_iter(history))
+        ..tables(now, &Vec::from_iter(history))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::Verdict;
 use crate::outage::inquiry::{Click, Shop};
-use crate::outage::request_path::Part;
+use crate::outage::shop::Part;
 use tsunagu_i18n::{Lang, Tone, texts};
 
 texts! {
@@ -23,6 +23,18 @@ texts! {
         NoResponse: "応答がない", "No response";
         Path: "店 1 への注文が通る道", "The way of an order to shop 1";
         Works: "正常", "works";
+        Down: "停止中", "down";
+        Node: "ノード", "Node";
+    }
+}
+
+texts! {
+    /// The role of each part on the path of an order.
+    enum Role {
+        LoadBalancer: "拠点 A の入口", "site A's entry point";
+        Vpn: "拠点 A と B を結ぶ", "links sites A and B";
+        Node: "拠点 B で Pod を実行", "runs the pod in site B";
+        Storage: "注文を保存する", "keeps the orders";
     }
 }
 
@@ -86,6 +98,18 @@ pub const fn name(shop: Shop) -> Label {
     }
 }
 
+/// Returns the name and the role of a part on the [`PATH`](crate::outage::inquiry::PATH).
+#[must_use]
+pub fn part(part: Part, lang: Lang) -> (&'static str, &'static str) {
+    let name = super::request_path::part(part, lang);
+    match part {
+        Part::LoadBalancer => (name, Role::LoadBalancer.text(lang)),
+        Part::Vpn => (name, Role::Vpn.text(lang)),
+        Part::Storage => (name, Role::Storage.text(lang)),
+        _ => (Label::Node.text(lang), Role::Node.text(lang)),
+    }
+}
+
 /// Returns what the latest click, if any, has revealed.
 #[must_use]
 pub fn verdict(last: Option<Click>, lang: Lang) -> Verdict {
@@ -93,7 +117,7 @@ pub fn verdict(last: Option<Click>, lang: Lang) -> Verdict {
         None => (Tone::Plain, Summary::Opening, None),
         Some(Click::Order(Shop::First)) => (Tone::Danger, Summary::FirstShop, None),
         // etcd is not on the path, so no click inspects it.
-        Some(Click::Order(Shop::Second) | Click::Inspect(Part::Etcd)) => {
+        Some(Click::Order(Shop::Second) | Click::Inspect(Part::M1 | Part::M2 | Part::M3)) => {
             (Tone::Success, Summary::SecondShop, Some(Reason::SecondShop))
         }
         Some(Click::Inspect(Part::LoadBalancer)) => (
@@ -102,7 +126,9 @@ pub fn verdict(last: Option<Click>, lang: Lang) -> Verdict {
             Some(Reason::LoadBalancer),
         ),
         Some(Click::Inspect(Part::Vpn)) => (Tone::Plain, Summary::Vpn, Some(Reason::NodeReports)),
-        Some(Click::Inspect(Part::Node)) => (Tone::Plain, Summary::Node, Some(Reason::NodeReports)),
+        Some(Click::Inspect(Part::NodeB1 | Part::NodeB2)) => {
+            (Tone::Plain, Summary::Node, Some(Reason::NodeReports))
+        }
         Some(Click::Inspect(Part::Storage)) => {
             (Tone::Success, Summary::Storage, Some(Reason::Storage))
         }

@@ -1,39 +1,28 @@
 //! Messages for the `request-path` figure.
 
 use crate::Verdict;
-use crate::outage::Rule;
-use crate::outage::request_path::{Part, Status};
+use crate::outage::shop::{Part, PodState, Status};
+use alloc::string::String;
+use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone, texts};
 
 texts! {
     /// A label without placeholders.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "止めてみると、どうなる？", "What does each part take down?";
-        Request: "店への注文", "Ordering";
-        Api: "Kubernetes API", "The Kubernetes API";
-        Succeeds: "使える", "works";
-        Fails: "使えない", "fails";
-        Down: "停止中", "down";
+        Title: "どこを止めると、店は閉まる？", "What does it take to close the shop?";
         Takeaway:
-            "etcd が正常でも、通り道のどこか 1 つが止まれば注文は届かない。",
-            "With etcd healthy, any one part on the way can still stop an order.";
-        Etcd: "etcd", "etcd";
+            "店はクォーラムがなくても動く。ただし、壊れても直らない。",
+            "The shop runs without quorum, but then nothing repairs it.";
+        Orders: "店への注文", "Customers' orders";
+        Succeeded: "成功", "ok";
+        Failed: "失敗", "failed";
+        SiteA: "拠点 A", "Site A";
+        SiteB: "拠点 B", "Site B";
         LoadBalancer: "ロードバランサー", "Load balancer";
-        Vpn: "VPN", "VPN";
-        Node: "ノード", "Node";
         Storage: "ストレージ", "Storage";
-    }
-}
-
-texts! {
-    /// The role of a component on the request path.
-    enum Role {
-        Etcd: "3 台中 2 台が必要", "needs 2 of 3 members";
-        LoadBalancer: "拠点 A の入口", "site A's entry point";
-        Vpn: "拠点 A と B を結ぶ", "links sites A and B";
-        Node: "拠点 B で Pod を実行", "runs the pod in site B";
-        Storage: "注文を保存する", "keeps the orders";
+        Isolated: "孤立", "isolated";
+        NoPod: "Pod なし", "no pod";
     }
 }
 
@@ -41,90 +30,200 @@ texts! {
     /// Something to discover, with the hint for the click that shows it.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Discovery {
-        LoadBalancer:
-            "入口の「ロードバランサー」から止めてみよう。",
-            "Start at the front door, with the “Load balancer”.";
-        Vpn:
-            "「VPN」が切れるだけなら、マシンは 1 台も止まらない。",
-            "Cutting the “VPN” stops no machine at all.";
-        Node:
-            "「ノード」の故障なら、Kubernetes が直してくれるだろうか。",
-            "Will Kubernetes recover from a failed “Node”?";
-    }
-}
-
-impl Discovery {
-    /// Returns the part to take down.
-    #[must_use]
-    pub const fn part(self) -> Part {
-        match self {
-            Discovery::LoadBalancer => Part::LoadBalancer,
-            Discovery::Vpn => Part::Vpn,
-            Discovery::Node => Part::Node,
-        }
+        Majority:
+            "etcd が 1 台欠けると、何か止まるだろうか。「{part}」を押して止めてみよう。",
+            "Does anything stop without one member of etcd? Click “{part}” to switch it off.";
+        NoQuorum:
+            "「{part}」も止めると、止まるのはどちらの流れだろう。",
+            "Which stream stops if you switch off “{part}” too?";
+        NotReplaced:
+            "隣のノードは空いている。いま「{part}」が落ちたら、Pod は移るだろうか。",
+            "The other node is free. Will the pod move there if “{part}” crashes now?";
+        Replaced:
+            "クォーラムには 2 台要る。「{part}」をもう一度押して戻そう。",
+            "Quorum takes two members. Click “{part}” to switch it on again.";
+        PathCut:
+            "クォーラムさえあれば安心だろうか。「{part}」を止めてみよう。",
+            "Is quorum enough to keep the shop open? Switch off the “{part}”.";
     }
 }
 
 texts! {
-    /// The one-sentence outcome.
+    /// The first sentence of a verdict, about both streams.
     enum Summary {
-        Healthy: "クォーラムがあり、注文も通る。", "etcd has quorum, and orders go through.";
+        BothWork: "注文も kubectl も通っている。", "Orders and kubectl both go through.";
+        OnlyOrders: "kubectl は失敗するが、店は開いたままだ。", "kubectl fails, but the shop stays open.";
+        OnlyKubectl:
+            "kubectl は使えるが、注文は通らない。",
+            "kubectl works, but orders fail.";
+        Neither: "注文も kubectl も失敗する。", "Orders and kubectl both fail.";
+    }
+}
+
+texts! {
+    /// The reason for a verdict.
+    enum Reason {
+        AllUp:
+            "注文は Pod がディスクに書き、kubectl の変更は etcd が記録する。",
+            "The pod writes each order to its disk. etcd records each kubectl apply.";
+        Majority:
+            "etcd は、3 台中 2 台が通信できれば書き込める。",
+            "etcd accepts writes while 2 of its 3 members are connected.";
         NoQuorum:
-            "Kubernetes API は使えないが、注文は通り続ける。",
-            "The Kubernetes API is down, but the shop keeps answering.";
+            "etcd はクォーラムを失ったが、注文は etcd を通らず、動いている Pod も止まらない。",
+            "etcd has lost quorum, but orders do not pass through etcd, and the pod keeps running.";
+        TookOver:
+            "作り直された Pod {pod} が、{node} で同じボリュームを使っている。",
+            "The replacement pod, {pod} on {node}, uses the same volume.";
         LoadBalancerDown:
-            "Pod も etcd も動いているが、ユーザーからも kubectl からも接続できない。",
-            "The pod and etcd are running, but users and kubectl have nothing to connect to.";
-        NoRoute:
-            "Pod は拠点 B で動いているが、拠点 A からは届かない。",
-            "The pod is running in site B, which the load balancer cannot reach.";
-        NoPod:
-            "ボリュームのある拠点 B にはほかのノードがなく、Pod を作り直せない。",
-            "The pod cannot move: its volume is in site B, which has no other node.";
+            "入口はロードバランサーだけなので、どちらも接続先がない。",
+            "Without the load balancer, both have nothing to connect to.";
+        VpnDown:
+            "Pod は拠点 B にあり、拠点 A のロードバランサーからは届かない。",
+            "The shop is in site B, which the load balancer cannot reach.";
+        VpnSplitsEtcd:
+            "拠点 B には届かず、拠点 A に残る etcd だけでは過半数に足りない。",
+            "Site B is cut off, and site A has too few members left for quorum.";
         StorageDown:
-            "Pod は I/O を待ち続け、etcd にもボリュームの複製はない。",
+            "Pod はディスクを待ち続ける。etcd にボリュームの複製はない。",
             "The pod hangs on its disk, and etcd does not replicate volumes.";
+        NotReplaced:
+            "Pod の起動には etcd が要る。クォーラムがない限り、何分待っても作り直されない。",
+            "Starting a pod needs etcd. Without quorum, nothing replaces it, however long you wait.";
+        NotRestarted:
+            "ノードは動かす Pod を API に問い合わせるので、クォーラムなしでは何も起動できない。",
+            "A node asks the API which pods to run, so without quorum it starts none.";
+        StuckNotReady:
+            "Pod は動いているが NotReady と記録されていて、クォーラムなしでは書き換えられない。",
+            "The pod runs, but is recorded as NotReady, which cannot change without quorum.";
+        NoNode:
+            "Pod を置けるノードがない。ボリュームは拠点 B にあり、拠点 A のノードでは使えない。",
+            "The pod has no node left: its volume is in site B, so it cannot move to site A.";
+        Unnoticed:
+            "Kubernetes はまず、{node} からの報告を 50 秒待つ。",
+            "Kubernetes first waits 50 s for a report from {node}.";
+        Waiting:
+            "Kubernetes は、Pod を作り直す前に {node} の復帰を 5 分待つ。",
+            "Kubernetes waits 5 min for {node} to return before it replaces the pod.";
+        NotMounted:
+            "ストレージが止まっている間、Pod はボリュームをマウントできず、起動しない。",
+            "While the storage is down, the pod cannot mount its volume, and does not start.";
+        Starting:
+            "ノードと Pod の準備ができるまで、注文は通らない。",
+            "No order gets through until a node and its pod are ready.";
     }
 }
 
-/// The text for one component on the request path.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PartText {
-    /// The name of the part.
-    pub name: &'static str,
-    /// What the part does.
-    pub role: &'static str,
+texts! {
+    /// A further sentence of a reason.
+    enum Remark {
+        NotReady: "ノードの報告も途絶え、Pod は NotReady になる。", " The nodes' reports stop too, so the pod is NotReady.";
+    }
 }
 
-/// Returns the name and the role of a component.
+/// Returns the name of a part.
 #[must_use]
-pub fn part(part: Part, lang: Lang) -> PartText {
-    let (name, role) = match part {
-        Part::Etcd => (Label::Etcd, Role::Etcd),
-        Part::LoadBalancer => (Label::LoadBalancer, Role::LoadBalancer),
-        Part::Vpn => (Label::Vpn, Role::Vpn),
-        Part::Node => (Label::Node, Role::Node),
-        Part::Storage => (Label::Storage, Role::Storage),
+pub fn part(part: Part, lang: Lang) -> &'static str {
+    match part {
+        Part::LoadBalancer => Label::LoadBalancer.text(lang),
+        Part::Vpn => "VPN",
+        Part::Storage => Label::Storage.text(lang),
+        Part::NodeB1 | Part::NodeB2 | Part::M1 | Part::M2 | Part::M3 => part.as_str(),
+    }
+}
+
+/// Returns the hint that a click on `next` leads to a discovery.
+#[must_use]
+pub fn hint(discovery: Discovery, next: Part, lang: Lang) -> String {
+    fill(discovery.text(lang), &[("part", part(next, lang))])
+}
+
+/// Returns which of the two streams work, and why.
+#[must_use]
+pub fn verdict(status: &Status, lang: Lang) -> Verdict {
+    let (tone, summary) = match (status.is_served(), status.has_api()) {
+        (true, true) => (Tone::Success, Summary::BothWork),
+        (true, false) => (Tone::Plain, Summary::OnlyOrders),
+        (false, true) => (Tone::Danger, Summary::OnlyKubectl),
+        (false, false) => (Tone::Danger, Summary::Neither),
     };
-    PartText {
-        name: name.text(lang),
-        role: role.text(lang),
+    let reason = match status.obstacle() {
+        None => why_open(status),
+        Some(Part::LoadBalancer) => Reason::LoadBalancerDown,
+        Some(Part::Vpn) if status.has_quorum() => Reason::VpnDown,
+        Some(Part::Vpn) => Reason::VpnSplitsEtcd,
+        Some(Part::Storage) => Reason::StorageDown,
+        Some(node) => why_no_pod_answers(status, node),
+    };
+    let (node, pod) = status
+        .pod()
+        .map_or(("", ""), |(node, pod)| (node.as_str(), pod.name.as_str()));
+    let mut reason = fill(reason.text(lang), &[("node", node), ("pod", pod)]);
+    let is_cut_off = matches!(status.obstacle(), Some(Part::LoadBalancer | Part::Vpn));
+    if is_cut_off && status.has_running_pod() && !status.is_pod_ready {
+        reason += Remark::NotReady.text(lang);
+    }
+    Verdict {
+        tone,
+        summary: summary.text(lang).into(),
+        reason,
     }
 }
 
-/// Returns what stops working, and why.
-#[must_use]
-pub fn verdict(status: Status, lang: Lang) -> Verdict {
-    let summary = match status.availability.rule() {
-        None if status.has_quorum => {
-            return Verdict::new(Tone::Success, Summary::Healthy.text(lang));
+fn why_open(status: &Status) -> Reason {
+    let is_replacement = status
+        .pod()
+        .is_some_and(|(_, pod)| pod.name.as_str() != "shop-1");
+    let is_node_off = Part::NODES.iter().any(|&node| !status.is_on(node));
+    if !status.has_quorum() {
+        Reason::NoQuorum
+    } else if is_replacement && is_node_off {
+        Reason::TookOver
+    } else if status.members_up() < Part::MEMBERS.len() {
+        Reason::Majority
+    } else {
+        Reason::AllUp
+    }
+}
+
+/// Explains why orders stop at `node`, although the load balancer reaches it.
+fn why_no_pod_answers(status: &Status, node: Part) -> Reason {
+    let has_node = Part::NODES.iter().any(|&node| status.is_on(node));
+    let pod = status.pod().map(|(_, pod)| pod);
+    let is_node_ready = pod.is_some_and(|pod| pod.is_node_ready);
+    match (pod.map(|pod| pod.state), status.has_quorum()) {
+        (Some(PodState::Starting), _) if !status.is_on(Part::Storage) => Reason::NotMounted,
+        (Some(PodState::Starting), _) => Reason::Starting,
+        (Some(PodState::NotReady), false) => Reason::StuckNotReady,
+        (Some(_), false) if status.is_on(node) => Reason::NotRestarted,
+        (_, false) => Reason::NotReplaced,
+        _ if !has_node => Reason::NoNode,
+        (Some(PodState::Stopped), _) if !status.is_on(node) && is_node_ready => Reason::Unnoticed,
+        (Some(PodState::Stopped), _) if !status.is_on(node) => Reason::Waiting,
+        _ => Reason::Starting,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::outage::request_path::Run;
+    use Part::{M1, M2, NodeB1, NodeB2, Storage};
+
+    #[test]
+    fn the_reason_just_after_a_click_says_what_the_pod_waits_for() {
+        for (parts, reason) in [
+            (&[M1, M2, NodeB1][..], "nothing replaces it"),
+            (&[M1, M2, NodeB1, NodeB1], "it starts none"),
+            (&[Storage, NodeB1, M1, M2], "cannot mount"),
+            (
+                &[Storage, NodeB1, M1, M2, Storage],
+                "until a node and its pod",
+            ),
+            (&[Storage, NodeB1, NodeB1, NodeB2], "first waits 50 s"),
+        ] {
+            let actual = verdict(&Run::after(parts).ticks()[0].status, Lang::En).reason;
+            assert!(actual.contains(reason), "{parts:?}: {actual}");
         }
-        None => Summary::NoQuorum.text(lang),
-        Some(Rule::LoadBalancerDown) => Summary::LoadBalancerDown.text(lang),
-        Some(Rule::NoRoute) => Summary::NoRoute.text(lang),
-        Some(Rule::NoWorkingEndpoints) => Summary::NoPod.text(lang),
-        Some(Rule::StorageDown) => Summary::StorageDown.text(lang),
-        Some(other) => super::rule(other, lang),
-    };
-    Verdict::new(Tone::Danger, summary)
+    }
 }
