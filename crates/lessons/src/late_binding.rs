@@ -1,7 +1,8 @@
 //! The `late-binding` lesson. It follows [a guide to late binding in GKE Agent Sandbox][guide],
 //! which these modules call "the guide".
 //!
-//! Its figures show three scenarios: [`host_mount`], [`cold_start`] and [`steps`].
+//! Its figures show two [`Scenario`]s, [`host_mount`] and [`steps`], and the running platforms of
+//! [`cold_start`].
 //!
 //! [guide]: https://docs.cloud.google.com/filestore/docs/agent-sandbox-latebind
 
@@ -10,6 +11,7 @@ pub mod commands;
 pub mod host_mount;
 pub mod latency;
 pub mod matrix;
+pub mod platform;
 pub mod steps;
 pub mod text;
 

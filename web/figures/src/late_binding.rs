@@ -6,5 +6,6 @@ pub mod host_mount;
 pub mod steps;
 pub mod tables;
 
+mod platforms;
 mod session;
 mod volume;

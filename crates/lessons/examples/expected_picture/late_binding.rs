@@ -3,9 +3,8 @@
 
 use crate::Expected;
 use tsunagu_lessons::late_binding::Scenario;
-use tsunagu_lessons::late_binding::cold_start::Race;
+use tsunagu_lessons::late_binding::cold_start::{Comparison, POOL_SIZE};
 use tsunagu_lessons::late_binding::host_mount::{HostMount, Setting};
-use tsunagu_lessons::late_binding::latency::Basis;
 use tsunagu_lessons::late_binding::steps::{GuideRun, Stage};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::sandbox::MountView;
@@ -22,26 +21,25 @@ fn replay_link<S: Scenario>(body: &str) -> Result<(S, Expected), LinkError> {
     Ok((state, expected))
 }
 
+/// Returns the picture at the end of the playback, when the pool is full and every user is served.
 pub(crate) fn cold_start(body: &str) -> Result<Expected, LinkError> {
-    let (race, mut expected) = replay_link::<Race>(body)?;
-    for (side, phases) in [("cold", &race.cold), ("warm", &race.warm)] {
-        let rows = format!("[data-side={side}] li");
-        let estimates = phases.iter().filter(|phase| phase.basis == Basis::Estimate);
-        expected.count(&rows, phases.len());
-        expected.count(format!("{rows}.estimate"), estimates.count());
-        if !race.is_started {
-            continue;
-        }
-        for phase in phases {
-            let millis = phase.duration.typical.0;
-            expected.count(
-                format!("{rows} rect[width='{millis}']"),
-                phases
-                    .iter()
-                    .filter(|other| other.duration.typical.0 == millis)
-                    .count(),
-            );
-        }
+    let comparison = Comparison::parse_permalink(body)?;
+    let mut expected = Expected::default();
+    expected.one(format!(
+        "[data-figure][data-outcome={}]",
+        comparison.outcome()
+    ));
+    expected.count(".pool .running", POOL_SIZE);
+    expected.none("[data-state=waiting], .starting");
+    // The figure has room for the last six users.
+    for (user, session) in comparison.warm.sessions.iter().enumerate().rev().take(6) {
+        let row = format!("[data-user='{user}']");
+        expected.count(format!("{row} .running .mounted"), 2_usize);
+        expected.one(format!("{row} [data-side=cold].slow"));
+        expected.count(
+            format!("{row} [data-side=warm].slow"),
+            session.slot.is_none(),
+        );
     }
     Ok(expected)
 }

@@ -1,137 +1,127 @@
-//! The `cold-start` figure, which compares the startup time of a new pod with a PVC to that of a
-//! sandbox from a warm pool.
+//! The `cold-start` figure, in which each user whom the reader sends arrives at two
+//! [`Platform`]s. They differ only in whether they have a warm pool.
 
-use super::Scenario;
-use super::latency::{self, Phase, PhaseLatency};
+use super::platform::{Arrival, Platform, Session};
+use crate::permalink::{self, LinkError};
+use alloc::string::String;
 use alloc::vec::Vec;
-use serde::{Deserialize, Serialize};
-use strum::{IntoStaticStr, VariantArray};
-use tsunagu_model::sandbox::{World, presets};
 use tsunagu_model::time::Millis;
-use tsunagu_model::{Model, variants};
 
-/// The conditions under which the cold start and the warm start are compared.
-#[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
-)]
-#[strum(serialize_all = "kebab-case")]
-pub enum Conditions {
-    /// The volume exists, the image must be pulled, and the pool has a pod. The other variants each
-    /// change one of these.
-    #[default]
-    ExistingVolume,
-    /// The volume must be provisioned.
-    NewVolume,
-    /// The node already has the image.
-    CachedImage,
-    /// The pool is empty.
-    EmptyPool,
-}
+/// The figure's name in permalinks.
+pub const SLUG: &str = "cold-start";
 
-impl Conditions {
-    /// All conditions, in display order.
-    pub const ALL: [Conditions; 4] = variants();
+/// The number of pods that the warm pool keeps.
+pub const POOL_SIZE: usize = 3;
+/// The most users that the figure takes. It bounds the work of a click, which simulates them all.
+pub const MAX_USERS: usize = 50;
+/// The longest time from one arrival to the next that a link may have. The figure's clock stops
+/// long before that.
+const MAX_GAP: Millis = Millis::minutes(1);
 
-    /// Returns the name used in `data-*` attributes.
-    #[must_use]
-    pub fn as_str(self) -> &'static str {
-        self.into()
-    }
-
-    fn requires(self, phase: Phase) -> bool {
-        match phase {
-            Phase::Provision => self == Conditions::NewVolume,
-            Phase::Pull => self != Conditions::CachedImage,
-            _ => true,
-        }
-    }
-
-    /// Simulates a SandboxClaim, and returns whether it adopts a warm sandbox.
-    fn adopts_warm_sandbox(self) -> bool {
-        let mut setup = presets::setup();
-        if self == Conditions::EmptyPool {
-            setup.pool.replicas = 0;
-        }
-        let mut world = World::new(setup);
-        world.run_until_stable();
-        // The first SandboxClaim is never rejected.
-        let _ = world.apply(&presets::claim(1));
-        world.run_until_stable();
-        world
-            .sandboxes()
-            .iter()
-            .any(|sandbox| sandbox.warm == Some(true))
-    }
-}
-
-/// A comparison of two sessions that start at the same time, one in a new pod and one from the warm
-/// pool. Each goes through a list of startup phases before its agent can work.
+/// Both platforms, after the same arrivals.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Race {
-    /// The conditions that the reader selected.
-    pub conditions: Conditions,
-    /// Whether the reader has started a race.
-    pub is_started: bool,
-    /// Whether the SandboxClaim gets a warm sandbox. Otherwise it falls back to a cold start.
-    pub is_adopted: bool,
-    /// The phases of the new pod with a PVC.
-    pub cold: Vec<PhaseLatency>,
-    /// The phases of the SandboxClaim with late binding.
-    pub warm: Vec<PhaseLatency>,
+pub struct Comparison {
+    /// The platform that starts a pod for each user.
+    pub cold: Platform,
+    /// The platform with a warm pool.
+    pub warm: Platform,
 }
 
-impl Race {
-    /// Returns the typical duration of the cold start and of the warm one.
+impl Default for Comparison {
+    /// Returns the platforms before the first user.
+    fn default() -> Comparison {
+        Comparison::new(&[])
+    }
+}
+
+impl Comparison {
+    fn new(arrivals: &[Arrival]) -> Comparison {
+        Comparison {
+            cold: Platform::simulate(0, arrivals),
+            warm: Platform::simulate(POOL_SIZE, arrivals),
+        }
+    }
+
+    fn arrivals(&self) -> Vec<Arrival> {
+        self.warm.sessions.iter().map(|it| it.arrival).collect()
+    }
+
+    /// Returns the platforms after one more user, unless they have [`MAX_USERS`] already. During a
+    /// replay, this user takes the place of those who have yet to arrive.
     #[must_use]
-    pub fn totals(&self) -> [Millis; 2] {
-        [&self.cold, &self.warm].map(|phases| latency::total(phases).typical)
-    }
-}
-
-impl Scenario for Race {
-    /// Starts a race under these conditions.
-    type Action = Conditions;
-    type Discovery = Conditions;
-
-    const SLUG: &'static str = "cold-start";
-
-    fn replay(actions: &[Conditions]) -> Race {
-        let conditions = actions.last().copied().unwrap_or_default();
-        let is_adopted = conditions.adopts_warm_sandbox();
-        let mut cold = latency::cold_start();
-        cold.retain(|latency| conditions.requires(latency.phase));
-
-        let mut warm = cold.clone();
-        let files_to_chown = 0;
-        let mut late_binding = latency::warm_start(files_to_chown);
-        if is_adopted {
-            // The pool starts pods in advance, but it does not provision their volumes.
-            warm.retain(|latency| latency.phase == Phase::Provision);
-        } else {
-            late_binding.retain(|latency| latency.phase != Phase::Adopt);
-        }
-        warm.extend(late_binding);
-        Race {
-            conditions,
-            is_started: !actions.is_empty(),
-            is_adopted,
-            cold,
-            warm,
-        }
+    pub fn with(&self, arrival: Arrival) -> Comparison {
+        let mut arrivals = self.arrivals();
+        arrivals.truncate(self.users_by(arrival.at));
+        arrivals.push(arrival);
+        arrivals.truncate(MAX_USERS);
+        Comparison::new(&arrivals)
     }
 
-    fn outcome_slug(&self) -> &'static str {
-        if !self.is_started {
-            "not-started"
-        } else if self.is_adopted {
-            "warm-start"
-        } else {
-            "cold-start"
+    /// Returns the number of users who have arrived by this time.
+    #[must_use]
+    pub fn users_by(&self, now: Millis) -> usize {
+        let sessions = &self.warm.sessions;
+        sessions.partition_point(|session| session.arrival.at <= now)
+    }
+
+    /// Returns the sessions of a user on the cold platform and on the warm one.
+    ///
+    /// # Panics
+    /// If there is no user with this index.
+    #[must_use]
+    pub fn sessions_of(&self, user: usize) -> [&Session; 2] {
+        [&self.cold.sessions[user], &self.warm.sessions[user]]
+    }
+
+    /// Returns each time at which a user arrives, gets a pod, gets a volume or is served, or at
+    /// which a pod of the pool becomes warm. The times are in order, and start with zero.
+    #[must_use]
+    pub fn events(&self) -> Vec<Millis> {
+        let sessions = self.cold.sessions.iter().chain(&self.warm.sessions);
+        let mut times: Vec<Millis> = sessions
+            .flat_map(|it| [it.arrival.at, it.assigned, it.mounted, it.served])
+            .chain(self.warm.members.iter().map(|it| it.pod.running))
+            .collect();
+        times.sort_unstable();
+        times.dedup();
+        times
+    }
+
+    /// Returns how the warm platform serves the last user: `warm-start`, `cold-start`, or
+    /// `not-started` if there is none.
+    #[must_use]
+    pub fn outcome(&self) -> &'static str {
+        match self.warm.sessions.last() {
+            None => "not-started",
+            Some(session) if session.slot.is_some() => "warm-start",
+            Some(_) => "cold-start",
         }
     }
 
-    fn shows(&self, conditions: Conditions) -> bool {
-        self.is_started && self.conditions == conditions
+    /// Returns a link to this state.
+    #[must_use]
+    pub fn permalink(&self) -> String {
+        permalink::create(SLUG, &self.arrivals())
+    }
+
+    /// Decodes the body of a link.
+    ///
+    /// # Errors
+    /// [`LinkError::InvalidState`] if the body is malformed, or has arrivals that the figure cannot
+    /// produce: too many, out of order, or too far apart.
+    pub fn parse_permalink(body: &str) -> Result<Comparison, LinkError> {
+        let arrivals: Vec<Arrival> = permalink::read(body)?;
+        if arrivals.len() > MAX_USERS {
+            return Err(LinkError::InvalidState);
+        }
+        let mut previous = Millis::ZERO;
+        for arrival in &arrivals {
+            if !(previous..=previous + MAX_GAP).contains(&arrival.at) {
+                return Err(LinkError::InvalidState);
+            }
+            previous = arrival.at;
+        }
+        Ok(Comparison::new(&arrivals))
     }
 }
 
@@ -139,18 +129,45 @@ impl Scenario for Race {
 mod tests {
     use super::*;
 
+    fn arrivals(seconds: &[u64]) -> Vec<Arrival> {
+        let arrival = |&second| Arrival {
+            at: Millis::secs(second),
+            is_new_user: false,
+        };
+        seconds.iter().map(arrival).collect()
+    }
+
+    fn parse(seconds: &[u64]) -> Result<Comparison, LinkError> {
+        let link = permalink::create(SLUG, &arrivals(seconds));
+        Comparison::parse_permalink(permalink::body(&link))
+    }
+
     #[test]
-    fn warm_sandbox_wins_unless_the_pool_is_empty() {
-        let cold_and_warm_millis =
-            Conditions::ALL.map(|conditions| Race::replay(&[conditions]).totals().map(|it| it.0));
+    fn a_link_opens_the_same_state() {
+        let comparison = Comparison::new(&arrivals(&[0, 1, 1, 20]));
+        let link = comparison.permalink();
         assert_eq!(
-            cold_and_warm_millis,
-            [
-                [15_800, 155],    // ExistingVolume
-                [17_300, 1_655],  // NewVolume
-                [3_800, 155],     // CachedImage
-                [15_800, 15_863], // EmptyPool
-            ]
+            Comparison::parse_permalink(permalink::body(&link)),
+            Ok(comparison)
         );
+    }
+
+    #[test]
+    fn a_link_with_impossible_arrivals_is_invalid() {
+        for seconds in [&[2, 1][..], &[0, 61], &[0; MAX_USERS + 1]] {
+            assert_eq!(parse(seconds), Err(LinkError::InvalidState));
+        }
+    }
+
+    #[test]
+    fn a_user_during_a_replay_replaces_the_later_ones() {
+        let comparison = Comparison::new(&arrivals(&[0, 5, 10])).with(arrivals(&[3])[0]);
+        assert_eq!(comparison.arrivals(), arrivals(&[0, 3]));
+    }
+
+    #[test]
+    fn a_user_beyond_the_limit_changes_nothing() {
+        let full = Comparison::new(&arrivals(&[0; MAX_USERS]));
+        assert_eq!(full.with(arrivals(&[1])[0]), full);
     }
 }

@@ -1,4 +1,4 @@
-//! How long a session waits for its volume after a cold and a warm start, as a sum of phases.
+//! How long each phase of a cold and of a warm start takes.
 //!
 //! Nothing here was measured on GKE. Each phase records whether its duration is published or
 //! estimated. Every total is therefore an estimate.
@@ -140,16 +140,12 @@ pub fn warm_start(files: u32) -> Vec<PhaseLatency> {
     phases
 }
 
-/// Returns the total duration of the phases.
+/// Returns the typical duration of a phase, for a volume whose files the agent owns already.
 #[must_use]
-pub fn total(phases: &[PhaseLatency]) -> Timing {
-    let mut total = Timing::exact(Millis::ZERO);
-    for PhaseLatency { duration, .. } in phases {
-        total.earliest += duration.earliest;
-        total.typical += duration.typical;
-        total.latest += duration.latest;
-    }
-    total
+pub fn typical(phase: Phase) -> Millis {
+    let mut phases = cold_start().into_iter().chain(warm_start(0));
+    let latency = phases.find(|latency| latency.phase == phase);
+    latency.map_or(Millis::ZERO, |latency| latency.duration.typical)
 }
 
 #[cfg(test)]
@@ -157,15 +153,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn warm_start_is_a_hundred_times_faster_than_cold_start() {
-        let typical_warm_start = |files| total(&warm_start(files)).typical.0;
-        let warm = typical_warm_start(0);
-        let cold = total(&cold_start()).typical.0;
-        assert_eq!((warm, cold), (155, 17_300));
-        assert!(cold > 100 * warm);
-
-        // The lesson's article cites this estimate for `chown -R`.
-        assert_eq!(typical_warm_start(100_000), warm + 30_000);
+    fn chown_takes_the_time_that_the_article_cites() {
+        let phases = warm_start(100_000);
+        let chown = phases.iter().find(|it| it.phase == Phase::Chown);
+        assert_eq!(chown.map(|it| it.duration.typical), Some(Millis::secs(30)));
     }
 
     #[test]

@@ -6,7 +6,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use tsunagu_lessons::late_binding::Scenario;
-use tsunagu_lessons::late_binding::cold_start::Race;
+use tsunagu_lessons::late_binding::cold_start::Comparison;
 use tsunagu_lessons::late_binding::host_mount::HostMount;
 use tsunagu_lessons::late_binding::steps::{GuideRun, Omission};
 use tsunagu_lessons::permalink::{self, LinkError};
@@ -113,7 +113,8 @@ proptest! {
                 let _ = Session::parse_permalink(scene, body);
             }
             let _ = outage::inquiry::Inquiry::parse_permalink(body);
-            let _ = Race::parse_permalink(body);
+            let _ = Comparison::parse_permalink(body);
+            let _ = outage::request_path::Run::parse_permalink(body);
             let _ = HostMount::parse_permalink(body).map(|it| HostMount::replay(&it));
             let _ = GuideRun::parse_permalink(body);
             let _ = node_failure::Scene::ALL.map(|scene| scene.parse_permalink(body));
@@ -210,7 +211,7 @@ fn figure_encodings_are_stable() {
         GuideRun::permalink(&[Omission::Unmount]),
         quorum::Plan::from_preset(quorum::Preset::TwoSites)
             .permalink(&[tsunagu_model::quorum::Command::Fail(vpn)]),
-        outage::request_path::permalink(Some(outage::request_path::Part::Vpn)),
+        outage::request_path::Run::after(&[outage::shop::Part::Vpn]).permalink(),
         rollout::FigureState {
             scenario: rollout::Scenario::new(rollout::Setup::NoSurge, rollout::Target::OtherNode),
             frame: 3,
@@ -224,7 +225,7 @@ fn figure_encodings_are_stable() {
         "v1.reclaim.AgAB.8b1e62",
         "v1.late-binding.AQI.899a5b",
         "v1.quorum.AAABAGToBwABAAQ.b922eb",
-        "v1.request-path.AQI.1ea790",
+        "v1.request-path.AQEY.05dea8",
         "v1.rollout.AgEBAw.259158",
     ];
     assert_eq!(links, expected);

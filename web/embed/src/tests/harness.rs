@@ -68,8 +68,13 @@ impl MountedFigure {
 
     /// Moves a running clock to its end.
     async fn skip(&self) {
+        let _fast_frames = FastFrames::start();
         while self.count("[data-playback=playing]") == 1 {
-            self.play(STEP).await;
+            // A running system has no button for the next event.
+            match self.count(STEP) {
+                0 => wait_for_render().await,
+                _ => self.play(STEP).await,
+            }
         }
     }
 
@@ -173,6 +178,30 @@ impl Drop for MountedFigure {
     fn drop(&mut self) {
         self.mount.clear();
         self.mount.node.remove();
+    }
+}
+
+/// Makes each animation frame count as a quarter of a second, until this is dropped.
+struct FastFrames {
+    restore: Function,
+}
+
+impl FastFrames {
+    fn start() -> FastFrames {
+        let start = Function::new_no_args(
+            "const request = requestAnimationFrame;
+            let now = performance.now();
+            window.requestAnimationFrame = callback => request(() => callback(now += 250));
+            return () => { window.requestAnimationFrame = request; };",
+        );
+        let restore = start.call0(&window()).expect("valid JavaScript").into();
+        FastFrames { restore }
+    }
+}
+
+impl Drop for FastFrames {
+    fn drop(&mut self) {
+        let _ = self.restore.call0(&window());
     }
 }
 

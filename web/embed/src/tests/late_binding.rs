@@ -13,20 +13,16 @@ async fn figure_after(slug: &str, actions: &[&str]) -> MountedFigure {
 }
 
 #[wasm_bindgen_test]
-async fn warm_start_is_faster_unless_the_pool_is_empty() {
-    let figure = figure_after("cold-start", &["start"]).await;
-    assert_eq!(figure.outcome(), "warm-start");
-    figure.assert_verdict_contains("About 15.8 s with a new pod, and 155 ms with the pool");
-    figure.show_event(1).await;
-    figure.assert_verdict_contains("the new pod is still starting");
-    assert_eq!(figure.count("[data-side=warm] rect"), 5);
-    assert_eq!(figure.count("[data-side=cold] rect"), 1);
+async fn users_empty_the_pool_only_if_they_come_faster_than_it_refills() {
+    let figure = figure_after("cold-start", &["send-user"; 4]).await;
+    figure.assert_verdict_contains("User 4 waited ≈15.9 s without the pool, and ≈0.2 s with it");
 
-    figure.choose("conditions", "empty-pool").await;
+    for _ in 0..4 {
+        figure.play("[data-action=send-user]").await;
+    }
     assert_eq!(figure.outcome(), "cold-start");
-    figure.assert_verdict_contains("15.9 s with the pool");
-    figure.show_event(0).await;
-    assert_eq!(figure.count("rect"), 0);
+    figure.assert_verdict_contains("User 8 is waiting on both platforms");
+    assert_eq!(figure.count(".pool .starting"), 3);
 }
 
 #[wasm_bindgen_test]

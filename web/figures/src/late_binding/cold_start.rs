@@ -1,132 +1,141 @@
-//! The `cold-start` figure: waterfall charts of a cold and a warm start, on one time axis.
+//! The `cold-start` figure: the reader sends users to two platforms, of which one has a warm pool.
 
-use super::session::{Drawn, Scene};
-use crate::figure::{Clock, Context, Figure, Hint, figure};
+use super::platforms::{self, Platforms};
+use crate::figure::motion::Cue;
+use crate::figure::{Clock, Context, Figure, Hint, State, View, failure_view, figure};
+use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::Verdict;
-use tsunagu_lessons::late_binding::Scenario;
-use tsunagu_lessons::late_binding::cold_start::{Conditions, Race};
-use tsunagu_lessons::late_binding::latency::{self, Basis, PhaseLatency};
-use tsunagu_lessons::late_binding::text::cold_start::{self as messages, HintText, Label};
-use tsunagu_lessons::late_binding::text::sandbox;
+use tsunagu_lessons::late_binding::cold_start::{Comparison, MAX_USERS, SLUG};
+use tsunagu_lessons::late_binding::platform::{Arrival, Delay};
+use tsunagu_lessons::late_binding::text::cold_start::{self as messages, Discovery, Label};
+use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::time::Millis;
-use tsunagu_ui::components::{Button, Choice, ChoiceOption, Icon, Shape};
+use tsunagu_ui::components::Button;
 use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = figure!(Race::SLUG, Label::Title, SCENE.open());
+pub const FIGURE: Figure = figure!(SLUG, Label::Title, Rc::<Comparison>::default());
 
-const SCENE: Scene<Race> = Scene {
-    slug: Race::SLUG,
-    opening: &[],
-    controls: &Conditions::ALL,
-    discoveries: &[Conditions::ExistingVolume, Conditions::EmptyPool],
-    takeaway: |lang| Label::Takeaway.text(lang),
-};
+/// How many times faster than real time the figure plays. At this speed, unhurried clicks leave the
+/// pool time to refill, and quick ones do not.
+const SPEED: u32 = 3;
+/// The playback time after the last event, in milliseconds, in which its motion can finish.
+const TAIL: u32 = 1_000;
 
-/// The length of the time axis. It is fixed, so that different conditions can be compared.
-const AXIS: Millis = Millis(18_000);
-/// How many times faster than real time the race plays.
-const SPEED: u32 = 4;
+/// The state is copied for every frame, so it is behind an [`Rc`].
+impl State for Rc<Comparison> {
+    type Click = Arrival;
+    type Discovery = Discovery;
 
-impl Drawn for Race {
-    fn verdict(&self, context: &Context<Conditions>) -> Verdict {
-        messages::verdict(self, context.clock.as_ref().map(Clock::now), context.lang)
+    const IS_LIVE: bool = true;
+
+    fn is_small(&self) -> bool {
+        true
+    }
+
+    fn permalink(&self) -> String {
+        Comparison::permalink(self)
+    }
+
+    fn restore(&self, body: &str) -> Result<Rc<Comparison>, LinkError> {
+        Comparison::parse_permalink(body).map(Rc::new)
+    }
+
+    fn apply(&mut self, arrival: Arrival) {
+        *self = Rc::new(self.with(arrival));
+    }
+
+    fn outcome(&self) -> &'static str {
+        Comparison::outcome(self)
+    }
+
+    fn discoveries(&self) -> Vec<Discovery> {
+        Discovery::ALL.to_vec()
+    }
+
+    fn is_prelude(&self, discovery: Discovery) -> bool {
+        discovery == Discovery::WarmStart
+    }
+
+    fn shows(&self, discovery: Discovery) -> bool {
+        let delay = match discovery {
+            Discovery::WarmStart => Delay::Mount,
+            Discovery::Rush => Delay::ColdStart,
+            Discovery::NewVolume => Delay::Provisioning,
+        };
+        self.warm.sessions.iter().any(|it| it.delay() == delay)
+    }
+
+    /// The time of a hint's click is only what the tests of the hints use. A reader's click has
+    /// the time on the clock.
+    fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Arrival>> {
+        let sessions = &self.warm.sessions;
+        let at = match discovery {
+            _ if sessions.len() == MAX_USERS => return None,
+            Discovery::Rush => sessions
+                .last()
+                .map_or(Millis::ZERO, |it| it.arrival.at + Millis::secs(1)),
+            Discovery::WarmStart | Discovery::NewVolume => *self.events().last()?,
+        };
+        let is_new_user = discovery == Discovery::NewVolume;
+        let arrival = Arrival { at, is_new_user };
+        Some(Hint::click(arrival, discovery.text(lang)))
     }
 
     fn clock(&self) -> Option<Clock> {
-        let [cold, warm] = self.totals();
-        let events = [Millis::ZERO, cold.min(warm), cold.max(warm)];
-        self.is_started
-            .then(|| Clock::new(&events, |time| time.0 as u32 / SPEED))
+        let (sessions, events) = (&self.warm.sessions, self.events());
+        let last = sessions.last()?;
+        // Another warm start shows nothing new, so the hint for a rush stays while it is made.
+        let is_routine = sessions.len() > 1 && last.delay() == Delay::Mount;
+        let result = if is_routine { 0 } else { events.len() - 1 };
+        let clock = Clock::new(&events, |time| time.0 as u32 / SPEED);
+        let tail = Millis(u64::from(TAIL * SPEED));
+        Some(clock.with_tail(tail, TAIL).settling_on(result))
     }
 
-    fn hint(&self, conditions: Conditions, lang: Lang) -> Option<Hint<Conditions>> {
-        let text = match conditions {
-            Conditions::EmptyPool => HintText::EmptyPool,
-            _ if conditions == self.conditions => HintText::Start,
-            _ => return None,
+    fn plays_from(&self, arrival: &Arrival) -> Option<usize> {
+        let events = self.events();
+        let later = events.partition_point(|&time| time <= arrival.at);
+        Some(later - 1)
+    }
+
+    fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {
+        let cues = playback.map(|clock| platforms::cues(self, clock));
+        cues.unwrap_or_default()
+    }
+
+    fn view(&self, context: &Context<Arrival>) -> View {
+        let (now, lang) = (context.clock.as_ref().map(Clock::now), context.lang);
+        let now = now.unwrap_or_default();
+        let platforms = Platforms {
+            comparison: self,
+            now,
+            lang,
         };
-        Some(Hint::click(conditions, text.text(lang)))
-    }
-
-    fn picture(&self, _: &Scene<Race>, context: &Context<Conditions>) -> Html {
-        picture(self, context)
-    }
-}
-
-fn picture(race: &Race, context: &Context<Conditions>) -> Html {
-    let (lang, next, start) = (context.lang, context.next, &context.on_click);
-    let (conditions, now) = (race.conditions, context.clock.as_ref().map(Clock::now));
-    let options = Conditions::ALL.map(|conditions| ChoiceOption {
-        value: conditions.as_str().into(),
-        label: messages::conditions(conditions, lang).into(),
-    });
-    html! {
-        <>
-            <div class="controls">
-                <Button
-                    action="start"
-                    suggested={next == Some(conditions)}
-                    onclick={start.reform(move |()| conditions)}
-                >
-                    <Icon shape={Shape::Play} />
-                    { Label::Start.text(lang) }
-                </Button>
-                <Choice
-                    control="conditions"
-                    legend={Label::Conditions.text(lang)}
-                    options={options.to_vec()}
-                    chosen={conditions as usize}
-                    suggested={next.filter(|&next| next != conditions).map(|next| next as usize)}
-                    onchoose={start.reform(|index: usize| Conditions::ALL[index])}
-                />
-            </div>
-            <div class="race">
-                { side("cold", Label::Cold, &race.cold, now, lang) }
-                { side("warm", Label::Warm, &race.warm, now, lang) }
-            </div>
-        </>
-    }
-}
-
-/// Renders the chart of the cold or the warm start, with a row for each phase. The bars grow until
-/// `now`, which is `None` before the start.
-fn side(
-    name: &'static str,
-    heading: Label,
-    phases: &[PhaseLatency],
-    now: Option<Millis>,
-    lang: Lang,
-) -> Html {
-    let time = |time: Option<Millis>| time.map_or("?".to_owned(), messages::duration);
-    let row = |(index, phase): (usize, &PhaseLatency)| {
-        let start = latency::total(&phases[..index]).typical;
-        let duration = now
-            .filter(|&now| now > start)
-            .map(|now| phase.duration.typical.min(now - start));
-        html! {
-            <li class={classes!((phase.basis == Basis::Estimate).then_some("estimate"))}>
-                <span>{ sandbox::phase_name(phase.phase, lang) }</span>
-                <span class="track">
-                    <svg viewBox={format!("0 0 {} 1", AXIS.0)} preserveAspectRatio="none" aria-hidden="true">
-                        if let Some(duration) = duration {
-                            <rect x={start.0.to_string()} width={duration.0.to_string()} height="1" />
-                        }
-                    </svg>
-                </span>
-                <span class="time">{ time(duration) }</span>
-            </li>
+        let button = |action, label: Label, is_new_user| {
+            let suggested = context.next.is_some_and(|it| it.is_new_user == is_new_user);
+            let arrival = Arrival {
+                at: now,
+                is_new_user,
+            };
+            let onclick = context.on_click.reform(move |()| arrival);
+            html! { <Button {action} {suggested} {onclick}>{ label.text(lang) }</Button> }
+        };
+        View {
+            class: "cold-start".into(),
+            body: html! {
+                <>
+                    { platforms.render() }
+                    <div class="controls">
+                        { button("send-user", Label::SendUser, false) }
+                        { button("send-new-user", Label::SendNewUser, true) }
+                    </div>
+                </>
+            },
+            verdict: failure_view(messages::verdict(self, now, lang)),
+            takeaway: Label::Takeaway.text(lang),
+            ..View::default()
         }
-    };
-    html! {
-        <div class="side" data-side={name}>
-            <p>
-                <strong>{ heading.text(lang) }</strong>
-                <strong class="time">{ time(now.min(Some(latency::total(phases).typical))) }</strong>
-            </p>
-            <ol>{ for phases.iter().enumerate().map(row) }</ol>
-        </div>
     }
 }
 
@@ -134,11 +143,33 @@ fn side(
 mod tests {
     use super::*;
     use crate::figure::testing::explore;
+    use crate::figure::{Action, Demo, Playback};
+    use yew::Reducible;
+
+    fn arrival(seconds: u64, is_new_user: bool) -> Arrival {
+        let at = Millis::secs(seconds);
+        Arrival { at, is_new_user }
+    }
 
     #[test]
     fn the_hints_work_in_every_state() {
-        explore(SCENE.open(), &Conditions::ALL, |it| {
-            (it.scenario.is_started, it.scenario.conditions.as_str())
+        let clicks = [arrival(0, false), arrival(0, true), arrival(15, false)];
+        explore(Rc::<Comparison>::default(), &clicks, |state| {
+            let sessions = &state.warm.sessions;
+            (sessions.len().min(6), sessions.last().map(|it| it.delay()))
         });
+    }
+
+    #[test]
+    fn the_hint_for_a_rush_waits_for_the_first_race_and_then_stays() {
+        let has_hint_while_playing = |users| {
+            let demo = Demo::after(Rc::<Comparison>::default(), vec![arrival(0, false); users]);
+            let playing = demo.reduce(Action::Playback(Playback::Start));
+            playing.suggestion().is_some()
+        };
+        assert_eq!(
+            [1, 2, 3, 4].map(has_hint_while_playing),
+            [false, true, true, false]
+        );
     }
 }

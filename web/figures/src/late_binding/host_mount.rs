@@ -2,7 +2,7 @@
 //! pod.
 
 use super::session::{Drawn, Scene};
-use crate::figure::motion::{Cue, Direction, Token};
+use crate::figure::motion::{Cue, Direction, Token, with_feedback_last};
 use crate::figure::{Context, Figure, Hint, figure};
 use crate::storage::strike_out;
 use tsunagu_i18n::Lang;
@@ -65,6 +65,10 @@ impl Drawn for HostMount {
         Some(Hint::click(action, text.text(lang)))
     }
 
+    fn is_prelude(discovery: Status) -> bool {
+        matches!(discovery, Status::FilesWiped | Status::Working)
+    }
+
     fn new_start(goal: Status, lang: Lang) -> Hint<Action> {
         match goal {
             Status::FilesKept => Hint::reset_to_try(HintText::ResetToSave.text(lang)),
@@ -77,13 +81,15 @@ impl Drawn for HostMount {
         const TRIP: u32 = 900;
         let route = [".file-disk", ".host .mount", ".sandbox .mount"].map(String::from);
         let travel = |token, route, direction| Cue::travel(0, TRIP, token, route, direction);
-        match (self.performed, self.status()) {
+        with_feedback_last(match (self.performed, self.status()) {
             (Some(Step::Mount), Status::Mounted) => vec![
                 travel(Token::Data, &route, Direction::Forward),
                 Cue::appear(TRIP, ".sandbox .mount"),
             ],
             (Some(Step::DeletePod), Status::FilesWiped) => {
                 let mut cues = strike_out(TRIP, ".file-disk");
+                let wiped = cues.last().map_or(TRIP, Cue::arrival);
+                cues.push(Cue::appear(wiped, ".mount .files"));
                 cues.push(travel(Token::Rejected, &route, Direction::Backward));
                 cues
             }
@@ -91,7 +97,7 @@ impl Drawn for HostMount {
                 vec![travel(Token::Rejected, &route[1..], Direction::Backward)]
             }
             _ => Vec::new(),
-        }
+        })
     }
 
     /// Returns the last line of the log of the guide's agent, which trusts `.ready` without looking
@@ -157,7 +163,7 @@ struct Picture<'a> {
 }
 
 impl Picture<'_> {
-    /// Renders the controls, the NFS volume, its mount on the node, and what the pod sees of that.
+    /// Renders the NFS volume, its mount on the node, what the pod sees of that, and the controls.
     fn render(&self) -> Html {
         let (world, lang) = (&self.state.world, self.context.lang);
         let pod = world.pod(POD);
@@ -177,9 +183,6 @@ impl Picture<'_> {
         };
         html! {
             <>
-                <div class="controls">
-                    { for self.scene.controls.iter().map(|&action| self.control(action)) }
-                </div>
                 <div class={classes!("session", (!is_running).then_some("stopped"))}>
                     { self.disk() }
                     <p class={classes!("nfs", on_node.has_volume.then_some("connected"))}>{ mount.text(lang) }</p>
@@ -200,6 +203,9 @@ impl Picture<'_> {
                             <p>{ self.activity().text(lang) }</p>
                         </div>
                     </div>
+                </div>
+                <div class="controls">
+                    { for self.scene.controls.iter().map(|&action| self.control(action)) }
                 </div>
             </>
         }
@@ -261,7 +267,7 @@ impl Picture<'_> {
                 <div class={classes!("entry", "mount", listing.has_volume.then_some("present"))}>
                     <b>{ "user_data/" }</b>
                     if listing.has_volume {
-                        { messages::files(files, lang) }
+                        <span class="files">{ messages::files(files, lang) }</span>
                     } else {
                         { Label::Empty.text(lang) }
                     }

@@ -1,5 +1,5 @@
-//! The state that the figures of the `late-binding` lesson share: a list of actions, and the
-//! [`Scenario`] that results from it.
+//! The state of the lesson's figures that have no clock: a list of actions, and the [`Scenario`]
+//! that results from it.
 
 use crate::figure::motion::Cue;
 use crate::figure::{Clock, Context, Hint, State, View, failure_view};
@@ -17,6 +17,11 @@ pub(super) trait Drawn: Scenario + Clone + 'static {
     /// See [`State::hint`].
     fn hint(&self, discovery: Self::Discovery, lang: Lang) -> Option<Hint<Self::Action>>;
 
+    /// See [`State::is_prelude`].
+    fn is_prelude(_discovery: Self::Discovery) -> bool {
+        false
+    }
+
     /// See [`State::new_start`].
     fn new_start(_discovery: Self::Discovery, lang: Lang) -> Hint<Self::Action> {
         Hint::reset(lang)
@@ -25,11 +30,6 @@ pub(super) trait Drawn: Scenario + Clone + 'static {
     /// Returns the animation of the last click.
     fn motion(&self) -> Vec<Cue> {
         Vec::new()
-    }
-
-    /// See [`State::clock`].
-    fn clock(&self) -> Option<Clock> {
-        None
     }
 
     /// See [`View::evidence`].
@@ -113,6 +113,10 @@ impl<S: Drawn> State for Session<S> {
         self.scene.discoveries.to_vec()
     }
 
+    fn is_prelude(&self, discovery: S::Discovery) -> bool {
+        S::is_prelude(discovery)
+    }
+
     fn shows(&self, discovery: S::Discovery) -> bool {
         self.scenario.shows(discovery)
     }
@@ -127,10 +131,6 @@ impl<S: Drawn> State for Session<S> {
 
     fn hint(&self, discovery: S::Discovery, lang: Lang) -> Option<Hint<S::Action>> {
         self.scenario.hint(discovery, lang)
-    }
-
-    fn clock(&self) -> Option<Clock> {
-        self.scenario.clock()
     }
 
     fn view(&self, context: &Context<S::Action>) -> View {

@@ -1,14 +1,15 @@
 //! The article's reference tables.
 
+use tsunagu_cluster_text::format_seconds;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::commands::{self, Actor};
 use tsunagu_lessons::late_binding::latency::{PhaseLatency, cold_start, warm_start};
 use tsunagu_lessons::late_binding::matrix::TerminationPath;
 use tsunagu_lessons::late_binding::steps::Stage;
 use tsunagu_lessons::late_binding::text::TableText;
-use tsunagu_lessons::late_binding::text::cold_start::duration;
 use tsunagu_lessons::late_binding::text::sandbox;
 use tsunagu_lessons::late_binding::text::steps;
+use tsunagu_model::time::Millis;
 use yew::prelude::*;
 
 /// Renders the typical duration and the range of each phase of a sandbox's startup, with the source
@@ -34,6 +35,15 @@ pub fn latency(lang: Lang) -> Html {
         cold_start().into_iter().chain(warm).map(row),
         lang,
     )
+}
+
+/// Formats a duration, such as `250 ms` or `1.5 s`.
+fn duration(time: Millis) -> String {
+    if time < Millis::secs(1) {
+        format!("{} ms", time.0)
+    } else {
+        format!("{} s", format_seconds(time))
+    }
 }
 
 /// Renders whether a duration is published or estimated, with a link to its source if it has one.

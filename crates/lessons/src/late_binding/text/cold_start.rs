@@ -1,10 +1,10 @@
 //! The text of the `cold-start` figure.
 
 use crate::Verdict;
-use crate::late_binding::cold_start::{Conditions, Race};
-use alloc::borrow::ToOwned;
-use alloc::format;
-use alloc::string::String;
+use crate::late_binding::cold_start::{Comparison, MAX_USERS};
+use crate::late_binding::latency::Phase;
+use crate::late_binding::platform::Delay;
+use alloc::string::{String, ToString};
 use tsunagu_cluster_text::format_seconds;
 use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone, texts};
@@ -14,134 +14,159 @@ texts! {
     /// Headings and short labels.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "エージェントが動き出すまで", "How long until the agent can work?";
+        Title: "ユーザーは何秒待つ？", "How long does each user wait?";
         Takeaway:
             "プールは起動を速くするのではなく、先に済ませておく仕組みだ。",
             "A warm pool does not start pods faster. It starts them in advance.";
-        Start: "スタート", "Start";
-        Conditions: "条件", "Conditions";
-        Cold: "PVC 付きの新しい Pod", "New pod with a PVC";
-        Warm: "ウォームプールと遅延バインディング", "Warm pool and late binding";
+        Cold: "プールなし", "No pool";
+        ColdNote: "ユーザーが来てから Pod を起動する", "A pod is started when a user arrives";
+        SendUser: "ユーザーを追加", "Send a user";
+        SendNewUser: "初回ユーザーを追加", "Send a first-timer";
+        Estimates:
+            "時間はすべて推定で、GKE での実測ではない。",
+            "All times are estimates. We did not measure GKE.";
+        Unassigned: "補充待ち", "waiting";
+        FirstVisit: "初回", "new";
+        NewPod: "新規 Pod", "new pod";
+        Mounted: "ボリュームをマウント済み", "volume mounted";
     }
 }
 
 texts! {
-    /// The label of each option for the starting conditions.
-    enum ConditionsText {
-        ExistingVolume: "既存の PV", "Existing PV";
-        NewVolume: "新規の PV", "New PV";
-        CachedImage: "イメージ取得済み", "Image cached";
-        EmptyPool: "プールが空", "Pool empty";
+    /// A label with a number in it.
+    enum Count {
+        Seconds: "約 {seconds} 秒", "≈{seconds} s";
+        Pool: "プール：残り {pods}", "Warm pool: {pods} left";
     }
 }
 
 texts! {
-    /// The verdicts.
-    enum Text {
-        NotStarted: "2 つのセッションを同時に始める。", "Two sessions start at the same moment.";
-        WarmFirst:
-            "プールの側はもう作業を始めたが、新しい Pod はまだ起動している。",
-            "The pool's agent is at work, while the new pod is still starting.";
-        Legend:
-            "塗りつぶした棒は公表値、白抜きは推定で、GKE での実測ではない。",
-            "Solid bars are published times, and hollow ones our estimates. We did not measure GKE.";
-        Totals:
-            "新しい Pod では約 {cold}、プールなら約 {warm}かかる。",
-            "About {cold} with a new pod, and {warm} with the pool.";
-        ExistingVolume:
-            "起動は済んでいるので、割り当てとマウントしか残っていない。",
-            "The pool started its pod in advance. Only the adoption and the mount are left.";
-        NewVolume:
-            "プールが用意するのは Pod だけなので、ボリュームの作成はどちらも待つ。",
-            "The pool prepares pods, not volumes, so both sessions wait for provisioning.";
-        CachedImage:
-            "イメージの取得がなくても、スケジューリングと起動には数秒かかる。",
-            "Even with no image to pull, scheduling and starting a pod still take seconds.";
-        EmptyPool:
-            "空きがなければ、結局は Pod を一から起動することになる。",
-            "With no warm pod left, the SandboxClaim falls back to a cold start.";
+    /// The short name of each phase in the startup of a pod.
+    enum PhaseText {
+        Schedule: "配置中", "scheduling";
+        Pull: "イメージ取得", "pulling image";
+        Start: "起動中", "starting";
     }
 }
 
 texts! {
-    /// The hint for each click on the way to a discovery.
+    /// Something to discover, with its hint.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum HintText {
-        Start: "「スタート」で、2 つを競走させてみよう。", "Click “Start” to race the two.";
-        EmptyPool:
-            "ユーザーが殺到して「プールが空」になっても、速いままだろうか。",
-            "Is it still fast in a rush, with the “Pool empty”?";
+    pub enum Discovery {
+        WarmStart:
+            "「ユーザーを追加」して、左右の待ち時間を比べよう。",
+            "“Send a user” to both platforms. Which one is ready first?";
+        Rush:
+            "殺到しても速いままだろうか。「ユーザーを追加」を 5 回ほど連打しよう。",
+            "Is it still fast in a rush? Click “Send a user” five times quickly.";
+        NewVolume:
+            "初めて来た人には、まだボリュームがない。「初回ユーザーを追加」で試そう。",
+            "Someone on a first visit has no volume yet. “Send a first-timer”.";
     }
 }
 
 texts! {
-    /// The units of a duration in a sentence.
-    enum Unit {
-        Milliseconds: "ミリ秒", "ms";
-        Seconds: "秒", "s";
+    /// The first sentence of a verdict.
+    enum Summary {
+        NoUser: "まだ誰も来ていない。", "No user has arrived yet.";
+        BothWait: "ユーザー {user} は、どちらでも待っている。", "User {user} is waiting on both platforms.";
+        WarmFirst:
+            "プールの側では、ユーザー {user} はもう作業を始めた。",
+            "With the pool, user {user} is already at work.";
+        ColdFirst:
+            "ユーザー {user} は、プールのある側でまだ待っている。",
+            "User {user} is still waiting on the platform with the pool.";
+        Totals:
+            "ユーザー {user} の待ち時間は、プールなしで{cold}、プールありで{warm}。",
+            "User {user} waited {cold} without the pool, and {warm} with it.";
     }
 }
 
-/// Returns the label of the option that selects these conditions.
-#[must_use]
-pub fn conditions(conditions: Conditions, lang: Lang) -> &'static str {
-    let label = match conditions {
-        Conditions::ExistingVolume => ConditionsText::ExistingVolume,
-        Conditions::NewVolume => ConditionsText::NewVolume,
-        Conditions::CachedImage => ConditionsText::CachedImage,
-        Conditions::EmptyPool => ConditionsText::EmptyPool,
-    };
-    label.text(lang)
-}
-
-/// Formats a duration, such as `250 ms` or `1.5 s`.
-#[must_use]
-pub fn duration(time: Millis) -> String {
-    duration_with_units(time, "ms", "s")
-}
-
-/// Like [`duration`], with the units that a sentence in this language uses.
-fn duration_in_sentence(time: Millis, lang: Lang) -> String {
-    duration_with_units(
-        time,
-        Unit::Milliseconds.text(lang),
-        Unit::Seconds.text(lang),
-    )
-}
-
-fn duration_with_units(Millis(millis): Millis, milliseconds: &str, seconds: &str) -> String {
-    if millis < 1_000 {
-        return format!("{millis} {milliseconds}");
+texts! {
+    /// The reason for a verdict.
+    enum Reason {
+        NoUser:
+            "プールの Pod は起動済みだが、まだ誰のものでもなく、ボリュームもない。",
+            "The pool's pods are running, but have no owner and no volume.";
+        WarmStart:
+            "起動済みの Pod を受け取り、自分のボリュームをマウントするだけで済む。",
+            "The user takes a running pod, and only the volume has to be mounted.";
+        NewVolume:
+            "プールにあるのは Pod だけなので、ボリュームの作成を待つ。左側は、Pod の起動中に作り終える。",
+            "The pool prepares pods, not volumes, so the user waits for provisioning. A cold start hides that wait.";
+        Replacement:
+            "来たときプールは空だったが、補充の Pod がすぐに起動した。",
+            "The pool was empty on arrival, but a replacement was nearly warm.";
+        EmptyPool:
+            "来たときプールは空だった。補充を待つのは 2 秒までで、その後は専用の Pod を一から起動する。",
+            "The pool was empty on arrival. A user waits 2 s for a refill, and then falls back to a cold start.";
+        Full:
+            "この図に送れるのは {user} 人までだ。続けるには、リセットする。",
+            "The figure takes {user} users. To send more, reset it.";
     }
-    format!("{} {seconds}", format_seconds(Millis(millis)))
 }
 
-/// Returns the verdict that compares a cold and a warm start. `now` is the time since both began,
-/// if they have.
+/// Returns the short name of a phase in the startup of a pod.
 #[must_use]
-pub fn verdict(race: &Race, now: Option<Millis>, lang: Lang) -> Verdict {
-    let [cold, warm] = race.totals();
-    let is_over = now >= Some(cold.max(warm));
-    let reason = match race.conditions {
-        _ if !is_over => Text::Legend,
-        Conditions::ExistingVolume => Text::ExistingVolume,
-        Conditions::NewVolume => Text::NewVolume,
-        Conditions::CachedImage => Text::CachedImage,
-        Conditions::EmptyPool => Text::EmptyPool,
+pub fn startup_phase(phase: Phase, lang: Lang) -> &'static str {
+    let name = match phase {
+        Phase::Schedule => PhaseText::Schedule,
+        Phase::Pull => PhaseText::Pull,
+        _ => PhaseText::Start,
     };
-    let (tone, summary) = if now < Some(warm) {
-        (Tone::Plain, Text::NotStarted)
-    } else if !is_over {
-        (Tone::Plain, Text::WarmFirst)
-    } else if race.is_adopted {
-        (Tone::Success, Text::Totals)
+    name.text(lang)
+}
+
+/// Returns the heading of the pool, with the number of its pods that are warm.
+#[must_use]
+pub fn pool(warm_pods: usize, lang: Lang) -> String {
+    fill(Count::Pool.text(lang), &[("pods", &warm_pods.to_string())])
+}
+
+/// Formats a user's wait, marked as an estimate, such as `≈0.2 s`.
+#[must_use]
+pub fn estimate(wait: Millis, lang: Lang) -> String {
+    let seconds = format_seconds(wait);
+    fill(Count::Seconds.text(lang), &[("seconds", &seconds)])
+}
+
+/// Returns how the latest user who has arrived by `now` fares on both platforms.
+#[must_use]
+pub fn verdict(comparison: &Comparison, now: Millis, lang: Lang) -> Verdict {
+    let users = comparison.users_by(now);
+    let Some(latest) = users.checked_sub(1) else {
+        return Verdict {
+            reason: Reason::NoUser.text(lang).into(),
+            ..Verdict::new(Tone::Plain, Summary::NoUser.text(lang))
+        };
+    };
+    let [cold, warm] = comparison.sessions_of(latest);
+    let summary = if now >= cold.served.max(warm.served) {
+        Summary::Totals
+    } else if now >= warm.served {
+        Summary::WarmFirst
+    } else if now >= cold.served {
+        Summary::ColdFirst
     } else {
-        (Tone::Plain, Text::Totals)
+        Summary::BothWait
     };
-    let [cold, warm] = [cold, warm].map(|time| duration_in_sentence(time, lang));
+    let tone = match warm.slot {
+        Some(_) if now >= warm.served => Tone::Success,
+        _ => Tone::Plain,
+    };
+    let reason = match warm.delay() {
+        _ if users == MAX_USERS => Reason::Full,
+        Delay::Mount => Reason::WarmStart,
+        Delay::Provisioning => Reason::NewVolume,
+        Delay::Refill => Reason::Replacement,
+        Delay::ColdStart => Reason::EmptyPool,
+    };
+    let [cold, warm] = [cold, warm].map(|session| estimate(session.wait(now), lang));
+    let user = users.to_string();
+    let values = [("user", &*user), ("cold", &cold), ("warm", &warm)];
     Verdict {
         tone,
-        summary: fill(summary.text(lang), &[("cold", &cold), ("warm", &warm)]),
-        reason: reason.text(lang).to_owned(),
+        summary: fill(summary.text(lang), &values),
+        reason: fill(reason.text(lang), &values),
     }
 }
