@@ -1,5 +1,5 @@
 // Counts the frames while each figure with a clock plays, and the work of its page afterward.
-import { clocks, openFigure, press } from '../browser/figures.mjs';
+import { clocks, liveFigures, openFigure, press } from '../browser/figures.mjs';
 import { serve } from '../browser/server.mjs';
 import { launch, mounts } from '../browser/setup.mjs';
 
@@ -29,7 +29,7 @@ async function work() {
   return durations.reduce((sum, { value }) => sum + 1000 * value, 0);
 }
 
-for (const [slug, controls] of Object.entries(clocks)) {
+for (const [slug, controls] of Object.entries({ ...clocks, ...liveFigures })) {
   const figure = await openFigure(page, slug);
   await figure.evaluate(figure => figure.scrollIntoView());
   for (const control of controls) await press(figure.locator(control));

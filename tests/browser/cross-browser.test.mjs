@@ -1,7 +1,7 @@
 // What a reader does, in Firefox and in WebKit. `hosts.test.mjs` has the same for VitePress.
 import assert from 'node:assert/strict';
 import {
-  layoutProblems,
+  defineHelpers,
   lessons,
   linesOf,
   maxHeights,
@@ -134,7 +134,7 @@ for (const [width, lang] of [
       await tab.openInFrame(`/page/${lang}/${lesson}/`, { width, height: 1200 });
       await tab.waitFor('main:has(.figure):not(:has(.prerendered))');
       await tab.evaluate(reduceMotion);
-      await tab.evaluate(`window.layoutProblems = ${layoutProblems}`);
+      await tab.evaluate(defineHelpers);
       assert.deepEqual(await tab.evaluate(problemsWhileFollowingHints), [], lesson);
     }
   });

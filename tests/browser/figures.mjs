@@ -30,7 +30,7 @@ export const maxHeights = {
   'slow-vpn': { wide: 440, narrow: 580 },
   placement: { wide: 640, narrow: PHONE },
   majority: { wide: 520, narrow: PHONE },
-  'request-path': { wide: 440, narrow: 580 },
+  'request-path': { wide: 640, narrow: PHONE },
   outage: { wide: 640, narrow: PHONE },
   // These offer every combination, and are folded at the end of their lessons.
   'node-failure': { wide: 620, narrow: 920 },
@@ -69,9 +69,35 @@ export const clocks = {
   failover: ['[data-value="force delete"]'],
   unreachable: ['[data-failure="network"] [data-action="force"]'],
   'node-failure': ['[data-value="network"]', '[data-value="force delete"]'],
-  'cold-start': ['[data-action="start"]'],
   partition: ['[data-member="m3"]', '[data-domain="vpn"]'],
   'slow-vpn': ['[data-action="round-trip"]'],
+};
+
+/** The running systems, whose clock runs with reduced motion too, and the controls that start it. */
+export const liveFigures = {
+  'cold-start': Array(4).fill('[data-action="send-user"]'),
+  'request-path': ['[data-part="node-b1"]'],
+};
+
+/** Runs in the page. While `window.frameTime` is set, each frame counts as that many milliseconds. */
+const controlFrameTime = () => {
+  const request = requestAnimationFrame;
+  let now = 0;
+  window.requestAnimationFrame = callback =>
+    request(time =>
+      callback((now = window.frameTime === undefined ? time : now + window.frameTime)),
+    );
+};
+
+/**
+ * Runs in a page after `defineHelpers`. Hurries the clock of a figure until it stops or, unless
+ * `toEnd` is set, until the result of the last click has played.
+ */
+export const hurryToResult = async (root, toEnd = false) => {
+  window.frameTime = 250;
+  while (root.dataset.playback === 'playing' && (toEnd || !root.querySelector('.hint-or-takeaway')))
+    await new Promise(requestAnimationFrame);
+  delete window.frameTime;
 };
 
 /** Returns the URL path of the lesson that has a figure. */
@@ -89,6 +115,7 @@ export async function openFigure(page, slug, lang = 'en') {
   const url = new URL(pathOf(slug, lang), page.url());
   if (url.pathname !== new URL(page.url()).pathname) await page.goto(url.href);
   await ready(page);
+  await page.evaluate(defineHelpers);
   await unfoldFigures(page);
   const figure = page.locator(`[data-figure="${slug}"]`);
   await figure.locator('[data-action="reset"]').click();
@@ -209,9 +236,16 @@ export const layoutProblems = root => {
   return [...problems];
 };
 
+/** The script that gives a page `layoutProblems`, `hurryToResult` and `frameTime`, once. */
+export const defineHelpers = `if (!window.hurryToResult) {
+  window.layoutProblems = ${layoutProblems};
+  window.hurryToResult = ${hurryToResult};
+  (${controlFrameTime})();
+}`;
+
 /**
- * Runs in a page that has `window.layoutProblems`. Clicks each figure's suggested controls, and
- * returns any layout problems.
+ * Runs in a page after `defineHelpers`. Clicks each figure's suggested controls, and returns any
+ * layout problems.
  */
 export const problemsWhileFollowingHints = async () => {
   const MAX_HINTS = 40;
@@ -231,6 +265,7 @@ export const problemsWhileFollowingHints = async () => {
         hit.dispatchEvent(new Event('input', { bubbles: true }));
       } else hit.closest('button, input, label').click();
       await new Promise(resolve => setTimeout(resolve));
+      await window.hurryToResult(root);
     }
   }
   for (const cell of document.querySelectorAll('.article td'))

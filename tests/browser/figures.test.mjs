@@ -5,7 +5,7 @@
 // TSUNAGU_FIGURES=a,b selects the figures to test, and TSUNAGU_SEED changes the random clicks.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { CONTROLS, layoutProblems, maxHeights, openFigure, selectedFigures } from './figures.mjs';
+import { CONTROLS, maxHeights, openFigure, selectedFigures } from './figures.mjs';
 import { binaryPath, distribute, isFullRun, test } from './harness.mjs';
 
 /** The number of random clicks for each combination of figure, language and screen width. */
@@ -24,10 +24,13 @@ const defineInspect = ({ slug, controls, maxHeight, seed }) => {
   const random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;
   window.states = new Map();
   let hasMoved = () => false;
-  window.inspect = mode => {
+  window.inspect = async mode => {
     const root = document.querySelector(`[data-figure="${slug}"]`);
     const moved = hasMoved();
     hasMoved = () => false;
+    // A running system is clicked while it plays, and only now and then at rest.
+    if (root.dataset.playback === 'playing' && (mode === 'hint' || random() < 0.15))
+      await window.hurryToResult(root, mode === 'random');
     const { top, height } = root.getBoundingClientRect();
     if (top < 0 || top + height > innerHeight) root.scrollIntoView();
 
@@ -36,7 +39,8 @@ const defineInspect = ({ slug, controls, maxHeight, seed }) => {
     if (height > maxHeight) problems.push(`${height} px high`);
     const { permalink } = root.querySelector('[data-permalink]').dataset;
     // The permalink of these figures is that of the result, wherever their clock stands.
-    if (!root.dataset.playback || !['unreachable', 'cold-start', 'slow-vpn'].includes(slug))
+    const linksToResult = ['unreachable', 'cold-start', 'slow-vpn', 'request-path'].includes(slug);
+    if (!root.dataset.playback || !linksToResult)
       window.states.set(permalink, [...(window.states.get(permalink) ?? []), root.cloneNode(true)]);
 
     const candidates = root.querySelectorAll(mode === 'hint' ? '.suggested' : controls);
@@ -84,6 +88,7 @@ async function inspect(devTools, mode) {
   const { result, exceptionDetails } = await devTools.send('Runtime.evaluate', {
     expression: `inspect('${mode}')`,
     returnByValue: true,
+    awaitPromise: true,
   });
   assert.ifError(exceptionDetails?.exception.description);
   return result.value;
@@ -114,7 +119,6 @@ async function exercise(page, devTools, settings) {
   await openFigure(page, settings.slug, settings.lang);
   // Painting has no effect on layout or hit testing, so skip it.
   await page.addStyleTag({ content: 'body { opacity: 0 }' });
-  await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
   await page.evaluate(defineInspect, settings);
   assert.ok((await followHints()) >= 1, 'the figure opens with a hint');
   // Start again, to check that the hints can still be followed after a few random clicks.

@@ -1,6 +1,7 @@
 // Visual checks: overflow, phones, touch target sizes and forced colors.
 import assert from 'node:assert/strict';
 import {
+  defineHelpers,
   layoutProblems,
   lessons,
   linesOf,
@@ -32,7 +33,7 @@ for (const [{ width, lang }, slugs] of distribute(sample(Object.keys(lessons), 4
       const problems = [];
       for (const slug of slugs) {
         await openFigure(page, slug, lang);
-        await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
+        await page.evaluate(defineHelpers);
         problems.push(...(await page.evaluate(problemsWhileFollowingHints)));
       }
       assert.deepEqual(problems, []);

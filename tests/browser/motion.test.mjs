@@ -1,7 +1,7 @@
 // The animations that show the cause of a change, and the playback of the figures with a clock.
 import assert from 'node:assert/strict';
-import { clocks, openFigure, press } from './figures.mjs';
-import { test } from './harness.mjs';
+import { clocks, hurryToResult, liveFigures, openFigure, press } from './figures.mjs';
+import { ready, test } from './harness.mjs';
 
 const site = { url: '/page/en/volumes/' };
 
@@ -111,9 +111,29 @@ test(
       writes.map(({ end }) => end),
       [damage.start, damage.start],
     );
-    assert.deepEqual(await cues(figure, '.feedback *'), [], 'the words are never hidden');
   },
 );
+
+for (const [slug, { controls, change }] of Object.entries({
+  moving: {
+    controls: ['[data-action="force-detach"]', '[data-node="node-b"] [data-action="start-pod"]'],
+    change: '.garbled',
+  },
+  unmount: { controls: ['[data-action="delete-pod"]'], change: 'del' },
+  reclaim: {
+    controls: ['[data-object="PVC"] button', '[data-object="Pod"] button'],
+    change: 'del',
+  },
+  partition: { controls: ['[data-action="write"] >> nth=0'], change: '.steps li' },
+  outage: { controls: ['[data-shop="first"] button'], change: '.answer' },
+}))
+  test(`${slug}: the verdict waits until the picture has shown it`, site, async fixture => {
+    const figure = await openPaused(fixture, slug);
+    for (const control of controls) await click(figure, control);
+    const lastChange = Math.max(...(await cues(figure, change)).map(({ start }) => start));
+    const [feedback] = await cues(figure, '.feedback');
+    assert.ok(lastChange > 0 && feedback.start >= lastChange);
+  });
 
 test('a commit is slower across the VPN, and a cut link stops it', site, async fixture => {
   const figure = await openPaused(fixture, 'partition');
@@ -190,13 +210,8 @@ test(
 /** Starts the clock of a figure. It barely moves, until `hurry` makes each frame count as 250 ms. */
 async function startClock(page, slug) {
   const figure = await openFigure(page, slug);
-  await page.evaluate(() => {
-    const request = requestAnimationFrame;
-    let now = 0;
-    window.requestAnimationFrame = callback =>
-      request(() => callback((now += window.frameTime ?? 0)));
-  });
-  for (const control of clocks[slug]) await press(figure.locator(control));
+  await page.evaluate(() => (window.frameTime = 0));
+  for (const control of clocks[slug] ?? liveFigures[slug]) await press(figure.locator(control));
 
   return {
     figure,
@@ -249,6 +264,53 @@ for (const slug of Object.keys(clocks)) {
     },
   );
 }
+
+for (const slug of Object.keys(liveFigures)) {
+  test(`${slug}: it moves only from a click until a pause or its end`, site, async ({ page }) => {
+    const opening = await openFigure(page, slug);
+    assert.notEqual(await opening.getAttribute('data-playback'), 'playing');
+    assert.deepEqual(await cues(opening, '*'), []);
+
+    const { figure, playback } = await startClock(page, slug);
+    await hurry(page);
+    await figure.getByRole('button', { name: 'Pause' }).click();
+    const paused = await figure.innerText();
+    await hurry(page);
+    assert.deepEqual([await playback(), await figure.innerText()], ['paused', paused]);
+
+    await figure.getByRole('button', { name: 'Play' }).click();
+    await figure.and(page.locator(':not([data-playback])')).waitFor();
+    assert.deepEqual(await cues(figure, '*'), []);
+
+    const played = await figure.evaluate(drawing);
+    await page.reload();
+    await ready(page);
+    assert.deepEqual(await figure.evaluate(drawing), played, 'its link opens the same state');
+  });
+
+  test(
+    `${slug}: with reduced motion, its counts and states change without an animation`,
+    { ...site, reducedMotion: 'reduce' },
+    async ({ page }) => {
+      const { figure } = await startClock(page, slug);
+      const picture = figure.locator('.drawing, .platforms');
+      const first = await picture.innerText();
+      await hurry(page);
+      assert.deepEqual(await cues(figure, '*'), []);
+      await figure.evaluate(hurryToResult, true);
+      assert.notEqual(await picture.innerText(), first);
+    },
+  );
+}
+
+test('cold-start: the clock survives a rush of clicks on a slow device', site, async fixture => {
+  const figure = await openFigure(fixture.page, 'cold-start');
+  const devTools = await fixture.context.newCDPSession(fixture.page);
+  await devTools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  for (let user = 0; user < 25; user++) await click(figure, '[data-action="send-user"]');
+  await figure.evaluate(hurryToResult, true);
+  assert.equal(await figure.locator('[data-state="waiting"]').count(), 0);
+});
 
 for (const [name, leave] of Object.entries({
   'off screen': () => scrollTo(0, document.body.scrollHeight),

@@ -1,6 +1,6 @@
 // The figures on a small phone, with real touches: they stay still, and the chapter's demo fits.
 import assert from 'node:assert/strict';
-import { CONTROLS, openFigure, selectedFigures } from './figures.mjs';
+import { CONTROLS, hurryToResult, maxHeights, openFigure, selectedFigures } from './figures.mjs';
 import { distribute, sample, test } from './harness.mjs';
 
 const viewport = { width: 375, height: 667 };
@@ -59,6 +59,7 @@ for (const [lang, slugs] of distribute(sample(selectedFigures, 5), ['en', 'ja'])
         for (let step = 0; await suggested.count(); step++) {
           assert.ok(step < 40, `${slug}: the taps do not reach the takeaway`);
           await check(suggested);
+          await figure.evaluate(hurryToResult);
         }
         // Then every control, ending with the toolbar.
         const controls = figure.locator(CONTROLS);
@@ -68,6 +69,42 @@ for (const [lang, slugs] of distribute(sample(selectedFigures, 5), ['en', 'ja'])
       assert.deepEqual([...problems], []);
     },
   );
+
+/** Runs in the page. Returns whether an element is entirely on the screen. */
+const isOnScreen = element => {
+  const { top, bottom } = element.getBoundingClientRect();
+  return top >= 0 && bottom <= innerHeight;
+};
+
+test(
+  'a tap on a control that has only just scrolled into view shows its disk, its chart and its verdict',
+  { ...phone, url: '/page/ja/volumes/' },
+  async ({ page }) => {
+    const problems = [];
+    // The folded figures that offer every combination are taller than the screen.
+    const fitting = selectedFigures.filter(slug => maxHeights[slug].narrow <= viewport.height);
+    for (const slug of sample(fitting, 3)) {
+      const figure = await openFigure(page, slug, 'ja');
+      const control = await figure.locator('.suggested').first().elementHandle();
+      await control.evaluate(control => control.scrollIntoView({ block: 'end' }));
+      await page.evaluate(() => new Promise(requestAnimationFrame));
+      const before = await control.evaluate(measure);
+      await page.touchscreen.tap(before.x + before.width / 2, before.y + before.height / 2);
+      await page.evaluate(() => new Promise(requestAnimationFrame));
+      if ((await control.evaluate(measure)).scrollY !== before.scrollY)
+        problems.push(`${slug}: the page scrolls`);
+      // In `request-path`, the parts of the drawing are themselves the controls.
+      const results = '.verdict, .file-disk:not(.drawing *), .time, .platforms';
+      for (const result of await figure.locator(results).all())
+        if (!(await result.evaluate(isOnScreen)))
+          problems.push(`${slug}: ${await result.getAttribute('class')} is off the screen`);
+
+      await page.evaluate(() => scrollBy(0, 40));
+      await figure.locator('[data-raised]').waitFor({ state: 'detached' });
+    }
+    assert.deepEqual(problems, []);
+  },
+);
 
 const laptop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
 

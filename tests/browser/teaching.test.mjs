@@ -1,7 +1,7 @@
 // Follows the clicks that docs/teaching.md describes, and checks what it promises.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { openFigure, press, selectedFigures } from './figures.mjs';
+import { hurryToResult, openFigure, press, selectedFigures } from './figures.mjs';
 import { repoPath, test } from './harness.mjs';
 
 const codeSpans = cell => [...cell.matchAll(/`([^`]+)`/g)].map(([, text]) => text);
@@ -35,7 +35,10 @@ test(
         assert.ok(ideas.length > 0, 'the table has a row for the figure');
         for (const { idea, clicks, texts } of ideas) {
           const figure = await openFigure(page, slug);
-          for (const path of clicks) await press(control(figure, ...path.split(' > ').reverse()));
+          for (const path of clicks) {
+            await press(control(figure, ...path.split(' > ').reverse()));
+            await figure.evaluate(hurryToResult);
+          }
           const shown = (await figure.innerText()).replace(/\s+/g, ' ');
           assert.ok(texts.length > 0, `${idea}: the row has no result`);
           for (const text of texts)
