@@ -236,10 +236,17 @@ export const layoutProblems = root => {
   return [...problems];
 };
 
-/** The script that gives a page `layoutProblems`, `hurryToResult` and `frameTime`, once. */
+/** Runs in the page. Waits for the scroll event, which puts raised feedback back in its place. */
+const scrollToFigure = root => {
+  root.scrollIntoView();
+  return new Promise(requestAnimationFrame);
+};
+
+/** The script that defines the helpers of this module in a page, once. */
 export const defineHelpers = `if (!window.hurryToResult) {
   window.layoutProblems = ${layoutProblems};
   window.hurryToResult = ${hurryToResult};
+  window.scrollToFigure = ${scrollToFigure};
   (${controlFrameTime})();
 }`;
 
@@ -253,7 +260,7 @@ export const problemsWhileFollowingHints = async () => {
   for (const appendix of document.querySelectorAll('.appendix')) appendix.open = true;
   for (const root of document.querySelectorAll('[data-figure]')) {
     for (let step = 0; step < MAX_HINTS; step++) {
-      root.scrollIntoView();
+      await window.scrollToFigure(root);
       for (const problem of window.layoutProblems(root))
         problems.add(`${root.dataset.figure}: ${problem}`);
       const suggested = root.querySelector('.suggested');

@@ -32,7 +32,7 @@ const defineInspect = ({ slug, controls, maxHeight, seed }) => {
     if (root.dataset.playback === 'playing' && (mode === 'hint' || random() < 0.15))
       await window.hurryToResult(root, mode === 'random');
     const { top, height } = root.getBoundingClientRect();
-    if (top < 0 || top + height > innerHeight) root.scrollIntoView();
+    if (top < 0 || top + height > innerHeight) await window.scrollToFigure(root);
 
     const problems = window.layoutProblems(root);
     if (moved) problems.push(`the click moved ${moved}`);

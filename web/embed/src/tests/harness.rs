@@ -49,6 +49,14 @@ impl MountedFigure {
         self.skip().await;
     }
 
+    /// Like [`click`](Self::click), but several times before the clock can move.
+    pub(super) async fn click_rapidly(&self, selector: &str, times: usize) {
+        for _ in 1..times {
+            self.find(selector).unchecked_into::<HtmlElement>().click();
+        }
+        self.click(selector).await;
+    }
+
     /// Clicks the only element that matches a CSS selector, and leaves the clock running.
     pub(super) async fn play(&self, selector: &str) {
         self.find(selector).unchecked_into::<HtmlElement>().click();

@@ -17,12 +17,10 @@ async fn users_empty_the_pool_only_if_they_come_faster_than_it_refills() {
     let figure = figure_after("cold-start", &["send-user"; 4]).await;
     figure.assert_verdict_contains("User 4 waited ≈15.9 s without the pool, and ≈0.2 s with it");
 
-    for _ in 0..4 {
-        figure.play("[data-action=send-user]").await;
-    }
+    figure.click_rapidly("[data-action=send-user]", 4).await;
     assert_eq!(figure.outcome(), "cold-start");
-    figure.assert_verdict_contains("User 8 is waiting on both platforms");
-    assert_eq!(figure.count(".pool .starting"), 3);
+    figure.assert_verdict_contains("falls back to a cold start");
+    assert_eq!(figure.count("[data-side=warm].slow"), 1);
 }
 
 #[wasm_bindgen_test]

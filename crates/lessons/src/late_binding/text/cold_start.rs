@@ -35,7 +35,7 @@ texts! {
 texts! {
     /// A label with a number in it.
     enum Count {
-        Seconds: "約 {seconds} 秒", "≈{seconds} s";
+        Seconds: "約{seconds}秒", "≈{seconds} s";
         Pool: "プール：残り {pods}", "Warm pool: {pods} left";
     }
 }
