@@ -1,7 +1,6 @@
 // Visual checks: overflow, phones, touch target sizes and forced colors.
 import assert from 'node:assert/strict';
 import {
-  defineHelpers,
   layoutProblems,
   lessons,
   linesOf,
@@ -33,7 +32,6 @@ for (const [{ width, lang }, slugs] of distribute(sample(Object.keys(lessons), 4
       const problems = [];
       for (const slug of slugs) {
         await openFigure(page, slug, lang);
-        await page.evaluate(defineHelpers);
         problems.push(...(await page.evaluate(problemsWhileFollowingHints)));
       }
       assert.deepEqual(problems, []);

@@ -259,6 +259,7 @@ mod tests {
     use super::*;
     use crate::figure::Demo;
     use crate::figure::testing::explore;
+    use std::rc::Rc;
 
     #[test]
     fn the_hints_work_in_every_state() {
@@ -275,6 +276,14 @@ mod tests {
                 )
             });
         }
+    }
+
+    #[test]
+    fn a_reader_who_chooses_the_right_class_is_not_sent_back_to_the_mistake() {
+        let opening = PvBinding::new(Scene::Class, Vec::new());
+        let answer = opening.hint(Discovery::NoClass, Lang::En).expect("a hint");
+        let demo = Rc::new(Demo::new(opening, "", 0)).reduce(answer.action);
+        assert!(demo.is_complete());
     }
 
     #[test]

@@ -294,6 +294,14 @@ mod tests {
     }
 
     #[test]
+    fn a_reader_who_goes_straight_to_the_deadlock_is_offered_a_fix() {
+        let opening = Rollout::new(None, Scenario::default());
+        let demo = Demo::after(opening, [Click::Schedule(Target::OtherNode)]);
+        let fix = Action::Click(Click::Choose(Setup::Recreate));
+        assert_eq!(demo.suggestion(), Some(fix));
+    }
+
+    #[test]
     fn with_the_readers_names_only_the_fixes_are_left_to_discover() {
         let first = Demo::after(Rollout::deadlocked(ObjectNames::default()), []).follow();
         let restarted = first[first.len() - 1]
