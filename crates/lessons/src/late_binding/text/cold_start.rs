@@ -36,7 +36,7 @@ texts! {
     /// A label with a number in it.
     enum Count {
         Seconds: "約{seconds}秒", "≈{seconds} s";
-        Pool: "プール：残り {pods}", "Warm pool: {pods} left";
+        Pool: "プール：残り {pods}", "Pool: {pods} left";
     }
 }
 
@@ -44,7 +44,7 @@ texts! {
     /// The short name of each phase in the startup of a pod.
     enum PhaseText {
         Schedule: "配置中", "scheduling";
-        Pull: "イメージ取得", "pulling image";
+        Pull: "イメージ取得", "image pull";
         Start: "起動中", "starting";
     }
 }

@@ -14,7 +14,7 @@ texts! {
         Takeaway:
             "店はクォーラムがなくても動く。ただし、壊れても直らない。",
             "The shop runs without quorum, but then nothing repairs it.";
-        Orders: "店への注文", "Customers' orders";
+        Orders: "店への注文", "Orders";
         Succeeded: "成功", "ok";
         Failed: "失敗", "failed";
         SiteA: "拠点 A", "Site A";
