@@ -267,7 +267,7 @@ test(
   { ...why, url: '/page/en/outage/' },
   async ({ page }) => {
     const figure = page.locator('#request-path');
-    await figure.locator('[data-part="etcd"]').click();
+    for (const member of ['m1', 'm2']) await figure.locator(`[data-part="${member}"]`).click();
     await figure.locator('.terminal > summary').click();
     await action(figure, 'diagnose').click();
     await page.locator('[data-cause="quorum-lost"]').waitFor();
