@@ -56,8 +56,8 @@ const MOUNT_SCENE: Scene<HostMount> = Scene {
 };
 
 impl Drawn for HostMount {
-    fn verdict(&self, context: &Context<Action>) -> Verdict {
-        messages::verdict(self, context.lang)
+    fn verdict(&self, lang: Lang) -> Verdict {
+        messages::verdict(self, lang)
     }
 
     fn hint(&self, goal: Status, lang: Lang) -> Option<Hint<Action>> {

@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// A scenario that can be drawn.
 pub(super) trait Drawn: Scenario + Clone + 'static {
     /// Returns the verdict on this state.
-    fn verdict(&self, context: &Context<Self::Action>) -> Verdict;
+    fn verdict(&self, lang: Lang) -> Verdict;
 
     /// See [`State::hint`].
     fn hint(&self, discovery: Self::Discovery, lang: Lang) -> Option<Hint<Self::Action>>;
@@ -137,7 +137,7 @@ impl<S: Drawn> State for Session<S> {
         View {
             class: classes!("sandbox-figure", S::SLUG),
             body: self.scenario.picture(&self.scene, context),
-            verdict: failure_view(self.scenario.verdict(context)),
+            verdict: failure_view(self.scenario.verdict(context.lang)),
             evidence: self.scenario.evidence(&self.scene),
             takeaway: (self.scene.takeaway)(context.lang),
             ..View::default()

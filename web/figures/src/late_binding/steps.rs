@@ -25,8 +25,8 @@ const SCENE: Scene<GuideRun> = Scene {
 };
 
 impl Drawn for GuideRun {
-    fn verdict(&self, context: &Context<Omission>) -> Verdict {
-        messages::verdict(self, context.lang)
+    fn verdict(&self, lang: Lang) -> Verdict {
+        messages::verdict(self, lang)
     }
 
     fn hint(&self, goal: Omission, lang: Lang) -> Option<Hint<Omission>> {
