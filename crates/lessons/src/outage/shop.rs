@@ -77,7 +77,7 @@ impl Part {
     }
 }
 
-/// What a pod of the shop is doing.
+/// What a pod of the shop is doing, in order from the farthest from taking orders to the closest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum PodState {
@@ -129,7 +129,17 @@ impl Status {
     /// Returns the number of etcd members that are switched on, of three.
     #[must_use]
     pub fn members_up(&self) -> usize {
-        Part::MEMBERS.iter().filter(|&&it| self.is_on(it)).count()
+        self.count_on(&Part::MEMBERS)
+    }
+
+    /// Returns the number of [`Part::NODES`] that are switched on, of two.
+    #[must_use]
+    pub fn nodes_up(&self) -> usize {
+        self.count_on(&Part::NODES)
+    }
+
+    fn count_on(&self, parts: &[Part]) -> usize {
+        parts.iter().filter(|&&part| self.is_on(part)).count()
     }
 
     /// Returns whether a part is a member of etcd that belongs to a majority with a leader.

@@ -19,6 +19,9 @@ type Point = (u16, u16);
 /// The height of the drawing in pixels.
 const HEIGHT: u16 = 398;
 
+/// The color of the orders: of their wires, their tokens and their lines on the disk.
+pub(super) const ORDERS: Writer = Writer(0);
+
 /// What travels along a wire.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Stream {
@@ -301,7 +304,7 @@ impl Drawing<'_> {
         let mut file = File::new("orders.txt");
         for index in count - File::VISIBLE_LINES..count {
             let line = format!("#{}: {}", index + 1, order(index, self.lang));
-            file.append(Writer(0), line);
+            file.append(ORDERS, line);
         }
         file
     }

@@ -100,6 +100,7 @@ impl State for Rc<Run> {
         };
         View {
             class: "request-path".into(),
+            data: vec![("data-writer", Some(drawing::ORDERS.attribute().into()))],
             body: drawing.render(),
             verdict: failure_view(messages::verdict(&tick.status, lang)),
             takeaway: Label::Takeaway.text(lang),
@@ -110,16 +111,17 @@ impl State for Rc<Run> {
 
 /// Returns whether the shop has lost its pod, and lacks nothing but quorum to get another.
 fn awaits_quorum(status: &Status) -> bool {
-    let has_node = Part::NODES.iter().any(|&node| status.is_on(node));
-    let has_path = [Part::LoadBalancer, Part::Vpn, Part::Storage].map(|part| status.is_on(part));
-    !status.has_quorum() && !status.has_running_pod() && has_node && has_path == [true; 3]
+    let has_path = [Part::LoadBalancer, Part::Vpn, Part::Storage]
+        .iter()
+        .all(|&part| status.is_on(part));
+    !status.has_quorum() && !status.has_running_pod() && status.nodes_up() > 0 && has_path
 }
 
 /// Returns the next part to switch on the way to `goal`, and the discovery that this click makes.
 fn next_part(status: &Status, goal: Discovery) -> Option<(Part, Discovery)> {
     // The hints stop m3 first and restart it last, so that the quorum outlasts a cut VPN.
     let mut members = Part::MEMBERS.into_iter();
-    let has_spare_node = Part::NODES.iter().all(|&node| status.is_on(node));
+    let has_spare_node = status.nodes_up() == Part::NODES.len();
     let site_a_has_quorum = status.is_on(Part::M1) && status.is_on(Part::M2);
     match goal {
         Discovery::Replaced if awaits_quorum(status) => {

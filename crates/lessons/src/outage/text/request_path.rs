@@ -174,7 +174,7 @@ fn why_open(status: &Status) -> Reason {
     let is_replacement = status
         .pod()
         .is_some_and(|(_, pod)| pod.name.as_str() != "shop-1");
-    let is_node_off = Part::NODES.iter().any(|&node| !status.is_on(node));
+    let is_node_off = status.nodes_up() < Part::NODES.len();
     if !status.has_quorum() {
         Reason::NoQuorum
     } else if is_replacement && is_node_off {
@@ -188,7 +188,6 @@ fn why_open(status: &Status) -> Reason {
 
 /// Explains why orders stop at `node`, although the load balancer reaches it.
 fn why_no_pod_answers(status: &Status, node: Part) -> Reason {
-    let has_node = Part::NODES.iter().any(|&node| status.is_on(node));
     let pod = status.pod().map(|(_, pod)| pod);
     let is_node_ready = pod.is_some_and(|pod| pod.is_node_ready);
     match (pod.map(|pod| pod.state), status.has_quorum()) {
@@ -197,7 +196,7 @@ fn why_no_pod_answers(status: &Status, node: Part) -> Reason {
         (Some(PodState::NotReady), false) => Reason::StuckNotReady,
         (Some(_), false) if status.is_on(node) => Reason::NotRestarted,
         (_, false) => Reason::NotReplaced,
-        _ if !has_node => Reason::NoNode,
+        _ if status.nodes_up() == 0 => Reason::NoNode,
         (Some(PodState::Stopped), _) if !status.is_on(node) && is_node_ready => Reason::Unnoticed,
         (Some(PodState::Stopped), _) if !status.is_on(node) => Reason::Waiting,
         _ => Reason::Starting,
