@@ -351,4 +351,13 @@ addEventListener('tsunagu:panic', ({ detail }) => {
 });
 
 // A page may include this script more than once.
-if (!customElements.get('tsunagu-demo')) customElements.define('tsunagu-demo', TsunaguDemo);
+if (!customElements.get('tsunagu-demo')) {
+  // `base.css` measures the browser's font size with this. A shadow root's CSS cannot register it.
+  CSS.registerProperty({
+    name: '--tsunagu-browser-font-size',
+    syntax: '<length>',
+    inherits: true,
+    initialValue: '16px',
+  });
+  customElements.define('tsunagu-demo', TsunaguDemo);
+}

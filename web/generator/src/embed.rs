@@ -20,7 +20,7 @@ use std::slice;
 use tsunagu_figures::BUNDLES;
 use tsunagu_figures::figure::{Figure, FigureView};
 use tsunagu_figures::prerender::render;
-use tsunagu_figures::style::{minify, stylesheet};
+use tsunagu_figures::style::{for_shadow_root, stylesheet};
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::INTRO;
 use tsunagu_ui::components::Prerendered;
@@ -95,9 +95,9 @@ fn write_modules(profile: &str, output: &Output) -> Result<()> {
 
 /// Writes the two files of a bundle's CSS. `own` is the CSS that only this bundle needs.
 fn write_style(bundle: &str, own: &str, output: &Output) -> Result<()> {
-    let module = format!("export const style = {};\n", json!(minify(own)));
+    let module = format!("export const style = {};\n", json!(for_shadow_root(own)));
     output.write(&format!("styles/{bundle}.js"), module)?;
-    let all = minify(&(stylesheet(&[]) + own));
+    let all = for_shadow_root(&(stylesheet(&[]) + own));
     output.write(&format!("styles/{bundle}.css"), all)
 }
 
@@ -210,7 +210,7 @@ fn index(figures: &[PrerenderedFigure]) -> String {
         )
     };
     let entries: String = figures.iter().map(entry).collect();
-    let style = json!(minify(&stylesheet(&[])));
+    let style = json!(for_shadow_root(&stylesheet(&[])));
     format!(
         "export const figures = new Map([\n{entries}]);\n\n\
          export const sharedStyle = {style};\n"

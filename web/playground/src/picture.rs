@@ -21,9 +21,9 @@ use tsunagu_protocol::{Input, View};
 use tsunagu_ui::components::{Button, Switch};
 use yew::prelude::*;
 
-/// The width that a column needs at scale 1, in pixels: its minimum in `picture.css`, and a share
-/// of the padding.
-const COLUMN_WIDTH: usize = 104;
+/// The width that a column needs at scale 1, in em of the picture's font: its minimum in
+/// `picture.css`, and a share of the padding.
+const COLUMN_WIDTH: f64 = 8.66;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct PictureProps {
@@ -46,7 +46,7 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
     } = *props;
     let (viewport, selection) = (use_node_ref(), use_state(|| None));
     let width = fit::use_fit(&viewport, playback);
-    let limit = width.map_or(usize::MAX, |width| (width / COLUMN_WIDTH).max(2));
+    let limit = width.map_or(usize::MAX, |width| ((width / COLUMN_WIDTH) as usize).max(2));
     let shown = playback
         .frame()
         .map_or(&view.picture, |frame| &frame.picture);

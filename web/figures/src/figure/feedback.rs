@@ -32,7 +32,7 @@ struct Raised {
 impl Raised {
     /// Returns `None` if the verdict is on the screen already, or there is no room above the figure.
     fn if_below_screen(feedback: HtmlElement) -> Option<Raised> {
-        if !matches_media("(max-width: 600px)") {
+        if !matches_media("(max-width: 37.5em)") {
             return None;
         }
         let verdict = feedback.first_element_child()?.get_bounding_client_rect();

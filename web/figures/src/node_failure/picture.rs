@@ -15,6 +15,10 @@ use yew::prelude::*;
 /// on the same scale.
 const MINUTES_AFTER: f64 = 22.0;
 
+/// The height of the timeline, without the handle below it. The unit of all y coordinates is a
+/// sixteenth of a rem.
+const HEIGHT: f64 = 122.0;
+
 /// The y coordinates of the bars for node-a and node-b. The node names are drawn above them.
 const BAR_TOPS: [f64; 2] = [38.0, 90.0];
 const BAR_HEIGHT: f64 = 28.0;
@@ -84,8 +88,8 @@ fn alt_text(bars: &[Bar], lang: Lang) -> String {
 fn lane(name: &'static str, top: f64) -> Html {
     html! {
         <g class="lane" data-term="node">
-            <text x="0" y={(top - 6.0).to_string()}>{ name }</text>
-            <rect width="100%" y={top.to_string()} height={BAR_HEIGHT.to_string()} rx="4" />
+            <text x="0" y={vertical(top - 6.0)}>{ name }</text>
+            <rect width="100%" y={vertical(top)} height={vertical(BAR_HEIGHT)} rx="4" />
         </g>
     }
 }
@@ -96,8 +100,8 @@ fn axis(lang: Lang) -> Html {
         let x = x_position(minutes(time));
         html! {
             <>
-                <text x={x.clone()} y="13">{ messages::format_minutes(time, lang) }</text>
-                <line x1={x.clone()} x2={x} y1="17" y2="21" />
+                <text x={x.clone()} y={vertical(13.0)}>{ messages::format_minutes(time, lang) }</text>
+                <line x1={x.clone()} x2={x} y1={vertical(17.0)} y2={vertical(21.0)} />
             </>
         }
     };
@@ -108,8 +112,8 @@ fn axis(lang: Lang) -> Html {
 fn bar(bar: &Bar, lang: Lang) -> Html {
     let x = x_position(bar.from);
     let top = BAR_TOPS[bar.lane];
-    let baseline = (top + 18.5).to_string();
-    let middle = (top + BAR_HEIGHT / 2.0).to_string();
+    let baseline = vertical(top + 18.5);
+    let middle = vertical(top + BAR_HEIGHT / 2.0);
     html! {
         <g
             class={classes!("bar", bar.kind.class())}
@@ -119,8 +123,8 @@ fn bar(bar: &Bar, lang: Lang) -> Html {
             <rect
                 x={x.clone()}
                 width={percent(length(bar))}
-                y={top.to_string()}
-                height={BAR_HEIGHT.to_string()}
+                y={vertical(top)}
+                height={vertical(BAR_HEIGHT)}
                 rx="4"
             />
             if bar.kind == BarKind::Endless {
@@ -158,17 +162,17 @@ fn two_writers(trace: &OutageTrace, now: Millis, lang: Lang) -> Option<Html> {
     let old = spans(node_a).next().filter(|span| span.state)?;
     let from = minutes(spans(node_b).find(|span| span.state)?.from);
     let to = Some(minutes(old.to.unwrap_or(now).min(now))).filter(|&to| to > from)?;
-    let (anchor, offset) = label_beside(to, 8);
+    let (anchor, offset) = label_beside(to, 0.67);
     Some(html! {
         <g class="two-writers">
             <rect
                 x={x_position(from)}
                 width={percent(to - from)}
-                y={(BAR_TOPS[0] - 4.0).to_string()}
-                height={(BAR_TOPS[1] - BAR_TOPS[0] + BAR_HEIGHT + 8.0).to_string()}
+                y={vertical(BAR_TOPS[0] - 4.0)}
+                height={vertical(BAR_TOPS[1] - BAR_TOPS[0] + BAR_HEIGHT + 8.0)}
                 rx="6"
             />
-            <text x={x_position(to)} dx={offset} y={(BAR_TOPS[1] - 8.0).to_string()} text-anchor={anchor}>
+            <text x={x_position(to)} dx={offset} y={vertical(BAR_TOPS[1] - 8.0)} text-anchor={anchor}>
                 { Label::BothRunning.text(lang) }
             </text>
         </g>
@@ -184,13 +188,13 @@ fn fix_marker(outage: Outage, lang: Lang) -> Html {
         Fix::Wait => BAR_TOPS[1] + BAR_HEIGHT,
         _ => BAR_TOPS[0] - 4.0,
     };
-    let (anchor, offset) = label_beside(minute, 20);
+    let (anchor, offset) = label_beside(minute, 1.67);
     html! {
         <g class="marker">
-            <line x1={x.clone()} x2={x.clone()} y1={top.to_string()} y2="126" />
-            <circle cx={x.clone()} cy="139" r="13" />
-            <text class="handle" x={x.clone()} y="143.5">{ "‹ ›" }</text>
-            <text {x} dx={offset} y="143.5" text-anchor={anchor}>
+            <line x1={x.clone()} x2={x.clone()} y1={vertical(top)} y2={vertical(126.0)} />
+            <circle cx={x.clone()} cy={vertical(139.0)} r="1em" />
+            <text class="handle" x={x.clone()} y={vertical(143.5)}>{ "‹ ›" }</text>
+            <text {x} dx={offset} y={vertical(143.5)} text-anchor={anchor}>
                 { messages::action_time(outage.fix_delay, lang) }
             </text>
         </g>
@@ -204,10 +208,13 @@ fn playhead(trace: &OutageTrace, now: Millis) -> Html {
     html! {
         <g class="playhead">
             if minute < MINUTES_AFTER {
-                <line x1={x.clone()} x2={x.clone()} y1="22" y2="123" />
+                <line x1={x.clone()} x2={x.clone()} y1={vertical(22.0)} y2={vertical(123.0)} />
             }
             if let Some(node) = node {
-                <svg {x} y={BAR_TOPS[node.index()].to_string()} data-term="pv" data-lane={node.index().to_string()}>
+                <svg
+                    {x} y={vertical(BAR_TOPS[node.index()])} width="1em" height="1em" viewBox="0 0 16 16"
+                    data-term="pv" data-lane={node.index().to_string()}
+                >
                     <path d="M-11 -8v11c0 2 5 3.5 11 3.5s11-1.5 11-3.5v-11z" />
                     <ellipse cy="-8" rx="11" ry="3.5" />
                 </svg>
@@ -216,20 +223,25 @@ fn playhead(trace: &OutageTrace, now: Millis) -> Html {
     }
 }
 
-/// Returns the `text-anchor` and the `dx` that put a label `gap` pixels beside a minute. On a narrow
+/// Returns the `text-anchor` and the `dx` that put a label `gap` em beside a minute. On a narrow
 /// screen, it would cover the name of a lane to the left of an early minute, and overflow to the
 /// right of a late one.
-fn label_beside(minute: f64, gap: i32) -> (&'static str, String) {
+fn label_beside(minute: f64, gap: f64) -> (&'static str, String) {
     if minute < MINUTES_AFTER / 2.0 {
-        ("start", gap.to_string())
+        ("start", format!("{gap:.2}em"))
     } else {
-        ("end", (-gap).to_string())
+        ("end", format!("-{gap:.2}em"))
     }
 }
 
 /// Returns the x coordinate of a minute.
 fn x_position(minute: f64) -> String {
     percent(minute + MINUTES_BEFORE)
+}
+
+/// Formats a y coordinate or a height as a percentage of [`HEIGHT`], so that it follows the font size.
+fn vertical(length: f64) -> String {
+    format!("{:.2}%", length / HEIGHT * 100.0)
 }
 
 /// Formats a duration as a percentage of the width of the timeline.

@@ -12,11 +12,11 @@ use tsunagu_lessons::outage::text::request_path::{self as messages, Label};
 use tsunagu_ui::components::{File, FileDisk, Icon, Shape, Writer};
 use yew::prelude::*;
 
-/// A point of the drawing: a percentage of its width, and pixels from its top. `drawing.css` places
-/// the parts in the same units.
+/// A point of the drawing: a percentage of its width, and sixteenths of a rem from its top.
+/// `drawing.css` places the parts on the same scale.
 type Point = (u16, u16);
 
-/// The height of the drawing in pixels.
+/// The height of the drawing, in sixteenths of a rem.
 const HEIGHT: u16 = 398;
 
 /// The color of the orders: of their wires, their tokens and their lines on the disk.

@@ -205,13 +205,13 @@ impl Scale {
                 <text
                     class={classes!(exceeds_scale.then_some("off-scale"))}
                     x={self.percent(requested)}
-                    y="12"
+                    y="1em"
                 >
                     { size.trim() }
                     { if exceeds_scale { " →" } else { "" } }
                 </text>
                 if let Some(x) = self.marker() {
-                    <rect class="request-marker" {x} y="16" width="2" height="6" />
+                    <rect class="request-marker" {x} y="73%" width="2" height="27%" />
                 }
             </svg>
         }
@@ -221,10 +221,10 @@ impl Scale {
     fn bar(&self, capacity: i64) -> Html {
         html! {
             <svg class="size" aria-hidden="true">
-                <rect class="track" y="4" width="100%" height="6" rx="3" />
-                <rect class="capacity" y="4" width={self.percent(capacity)} height="6" rx="3" />
+                <rect class="track" y="29%" width="100%" height="42%" rx="3" />
+                <rect class="capacity" y="29%" width={self.percent(capacity)} height="42%" rx="3" />
                 if let Some(x) = self.marker() {
-                    <rect class="request-marker" {x} width="2" height="14" />
+                    <rect class="request-marker" {x} width="2" height="100%" />
                 }
             </svg>
         }

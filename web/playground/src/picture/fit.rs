@@ -2,6 +2,7 @@
 
 use crate::state::Playback;
 use gloo::timers::callback::Timeout;
+use gloo::utils::window;
 use std::cell::RefCell;
 use std::rc::Rc;
 use tsunagu_protocol::picture::Frame;
@@ -10,7 +11,7 @@ use web_sys::{Element, HtmlElement, ResizeObserver};
 use yew::prelude::*;
 
 /// The sizes to choose from. They are few, so that a small change does not move everything. At 1,
-/// the smallest text has 11 px. Below the last one it would be illegible, so the drawing scrolls.
+/// the smallest text has 11 px by default. Below the last one it would be illegible, so the drawing scrolls.
 const SCALES: [f64; 13] = [
     3.2, 2.6, 2.1, 1.75, 1.55, 1.4, 1.25, 1.12, 1.0, 0.92, 0.85, 0.78, 0.7,
 ];
@@ -37,9 +38,9 @@ struct Sizes {
 }
 
 /// Sets `--scale` on the canvas in `viewport` whenever its contents or its size change, to the largest
-/// at which it fits. Returns the width of the viewport in pixels, once it has been shown.
+/// at which it fits. Returns the width of the viewport in em, once it has been shown.
 #[hook]
-pub(super) fn use_fit(viewport: &NodeRef, playback: &Playback) -> Option<usize> {
+pub(super) fn use_fit(viewport: &NodeRef, playback: &Playback) -> Option<f64> {
     let (width, fit) = (use_state_eq(|| None), use_mut_ref(Fit::default));
     use_effect({
         let (viewport, width) = (viewport.clone(), width.setter());
@@ -48,7 +49,7 @@ pub(super) fn use_fit(viewport: &NodeRef, playback: &Playback) -> Option<usize> 
             let viewport = viewport.cast::<HtmlElement>();
             if let Some(viewport) = viewport.filter(|viewport| viewport.offset_width() > 0) {
                 fit.borrow_mut().update(&viewport, &playback);
-                width.set(Some(viewport.offset_width() as usize));
+                width.set(width_in_em(&viewport));
             }
         }
     });
@@ -59,6 +60,12 @@ pub(super) fn use_fit(viewport: &NodeRef, playback: &Playback) -> Option<usize> 
         render.force_update();
     });
     *width
+}
+
+fn width_in_em(element: &HtmlElement) -> Option<f64> {
+    let style = window().get_computed_style(element).ok()??;
+    let font_size = style.get_property_value("font-size").ok()?;
+    Some(f64::from(element.offset_width()) / js_sys::parse_float(&font_size))
 }
 
 /// Calls `on_resize` after the pane around `viewport` has changed its size. Unlike the viewport, the
