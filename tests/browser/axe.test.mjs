@@ -1,5 +1,5 @@
 // Accessibility of the page and the element: axe-core's rules in every color scheme and figure
-// state, and the roles that screen readers rely on.
+// state.
 import assert from 'node:assert/strict';
 import { assertAccessible } from './accessibility.mjs';
 import { lessons, unfoldFigures } from './figures.mjs';
@@ -110,11 +110,10 @@ test(
 );
 
 test(
-  'the verdict has its ARIA role from the start, and no button is disabled',
+  'no button is disabled, or would submit the form of a host',
   { url: targets.page },
   async ({ page }) => {
     const figure = volumesFigure(page);
-    assert.equal(await figure.find('[data-role="verdict"]').getAttribute('role'), 'status');
     assert.equal(await figure.find('button[disabled]').count(), 0);
     assert.equal(await figure.find('button:not([type="button"])').count(), 0);
   },

@@ -230,7 +230,7 @@ const hurry = page =>
 const drawing = async figure => {
   await Promise.allSettled(figure.getAnimations({ subtree: true }).map(it => it.finished));
   const origin = figure.getBoundingClientRect();
-  return [...figure.querySelectorAll(':not(.feedback, .feedback *, .motion)')]
+  return [...figure.querySelectorAll(':not(.feedback, .feedback *, .motion, [aria-live])')]
     .filter(element => element.checkVisibility())
     .map(element => {
       const { x, y, width, height } = element.getBoundingClientRect();

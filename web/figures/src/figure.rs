@@ -6,6 +6,7 @@
 //! A permalink *code* consists of the slug of a figure and a *body*, which encodes the state of
 //! that figure.
 
+mod announcement;
 pub(crate) mod clock;
 mod demo;
 mod drag;

@@ -266,7 +266,7 @@ impl State for NodeFailure {
                     }
                 </>
             },
-            verdict: verdict_view(verdict, is_over && self.outcome() != "ok"),
+            verdicts: vec![verdict_view(verdict, is_over && self.outcome() != "ok")],
             takeaway: takeaway.text(lang),
             evidence: messages::command(outage.fix, &simulation.old_pod, lang)
                 .filter(|_| elapsed >= outage.fix_delay),

@@ -95,7 +95,7 @@ impl State for Inquiry {
                     }
                 </>
             },
-            verdict: failure_view(messages::verdict(self.last(), context.lang)),
+            verdicts: vec![failure_view(messages::verdict(self.last(), context.lang))],
             takeaway: Label::Takeaway.text(context.lang),
             ..View::default()
         }

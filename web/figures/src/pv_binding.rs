@@ -228,7 +228,7 @@ impl State for PvBinding {
                     }
                 </div>
             },
-            verdict: verdict_view(verdict, is_failure),
+            verdicts: vec![verdict_view(verdict, is_failure)],
             takeaway: takeaway.text(lang),
             ..View::default()
         }

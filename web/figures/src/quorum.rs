@@ -276,7 +276,7 @@ impl State for Quorum {
                     />
                 </>
             },
-            verdict: verdict_view(self.verdict(lang), is_failure),
+            verdicts: vec![verdict_view(self.verdict(lang), is_failure)],
             evidence: failed_write(world, true).as_ref().map(prompted),
             takeaway: Label::Takeaway.text(lang),
             ..View::default()

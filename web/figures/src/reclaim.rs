@@ -199,7 +199,11 @@ impl State for Reclaim {
         View {
             class: "reclaim".into(),
             body: Picture { world, context }.render(),
-            verdict: failure_view(messages::verdict(world, self.clicks.last().copied(), lang)),
+            verdicts: vec![failure_view(messages::verdict(
+                world,
+                self.clicks.last().copied(),
+                lang,
+            ))],
             takeaway: takeaway.text(lang),
             ..View::default()
         }

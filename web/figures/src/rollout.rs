@@ -244,7 +244,7 @@ impl State for Rollout {
                     { setup_choice(self.choices.scenario.setup, context) }
                 </>
             },
-            verdict: verdict_view(verdict, frame.is_deadlocked),
+            verdicts: vec![verdict_view(verdict, frame.is_deadlocked)],
             evidence: self.evidence(),
             takeaway: Label::Takeaway.text(lang),
             ..View::default()

@@ -21,6 +21,7 @@ use tsunagu_lessons::volumes::text::{self as messages, Discovery, Title};
 use tsunagu_lessons::volumes::{Scene, Session, Setting, UserAction};
 use tsunagu_model::names::Name;
 use tsunagu_ui::components::Tools;
+use tsunagu_ui::components::VerdictProps;
 use yew::prelude::*;
 
 macro_rules! scene {
@@ -147,20 +148,20 @@ impl State for Session {
                     }
                 </>
             },
-            verdict: verdicts(self, lang),
+            verdicts: verdicts(self, lang),
             takeaway: messages::takeaway(scene, lang),
             ..View::default()
         }
     }
 }
 
-/// Renders the result of the last click in each cluster.
-fn verdicts(session: &Session, lang: Lang) -> Html {
+/// Returns the result of the last click in each cluster.
+fn verdicts(session: &Session, lang: Lang) -> Vec<VerdictProps> {
     let verdicts = session.clusters().iter().map(|cluster| {
         verdict_view(
             messages::verdict(cluster, lang),
             cluster.rejection().is_some(),
         )
     });
-    html! { <div class="side-by-side">{ for verdicts }</div> }
+    verdicts.collect()
 }

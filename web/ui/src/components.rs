@@ -1,5 +1,6 @@
 //! Components shared by the figures. Each has a single purpose, and none contains simulation rules.
 
+mod announcer;
 mod brand;
 mod button;
 mod choice;
@@ -15,6 +16,7 @@ mod toolbar;
 mod verdict;
 mod wire;
 
+pub use announcer::Announcer;
 pub use brand::Brand;
 pub use button::Button;
 pub use choice::{Choice, ChoiceOption};
@@ -27,5 +29,5 @@ pub use pods::{PodPicture, PodState, Pods};
 pub use prerendered::Prerendered;
 pub use switch::Switch;
 pub use toolbar::{Toolbar, Tools};
-pub use verdict::Verdict;
+pub use verdict::{Verdict, VerdictProps};
 pub use wire::Wire;

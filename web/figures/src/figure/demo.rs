@@ -131,6 +131,11 @@ impl<S: State> Demo<S> {
         }
     }
 
+    /// Returns whether the clock is running, and has yet to reach the event that shows the result.
+    pub(super) fn is_playing_toward_result(&self) -> bool {
+        self.is_playing && self.clock.as_ref().is_some_and(|it| !it.is_settled())
+    }
+
     pub(super) fn is_paused(&self) -> bool {
         !self.is_playing && self.clock.as_ref().is_some_and(|it| !it.is_over())
     }

@@ -1,5 +1,6 @@
 //! The component around every figure: its title, its toolbar, its feedback and its motion.
 
+use super::announcement::announcement;
 use super::demo::Demo;
 use super::drag::use_drag;
 use super::feedback::use_feedback_in_view;
@@ -9,7 +10,7 @@ use super::state::{Action, Context, Playback, State, Tool};
 use super::{FigureEvent, FigureProps, progress, use_change};
 use std::rc::Rc;
 use tsunagu_i18n::Tone;
-use tsunagu_ui::components::{HintOrTakeaway, Toolbar, Tools, Verdict};
+use tsunagu_ui::components::{Announcer, HintOrTakeaway, Toolbar, Tools, Verdict, VerdictProps};
 use tsunagu_ui::{unbroken, with_word_breaks};
 use yew::prelude::*;
 
@@ -131,6 +132,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         on_click,
         clock: demo.clock.clone(),
     });
+    let announcement = announcement(&demo, &view, hint.as_deref(), lang);
     let (figure, feedback) = (use_node_ref(), use_node_ref());
     use_feedback_in_view(feedback.clone(), demo.actions);
     let mut root = html! {
@@ -152,11 +154,12 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
                 <Player {lang} {clock} {is_playing} can_step={!S::IS_LIVE} {suggested} figure={&figure} dispatch={on_playback} />
             }
             <div class="feedback" ref={feedback}>
-                { view.verdict }
+                <div class="verdicts">for verdict in view.verdicts { <Verdict ..verdict /> }</div>
                 { view.evidence.as_deref().map(transcript) }
                 <HintOrTakeaway {lang} {hint} takeaway={demo.shows_takeaway().then_some(view.takeaway)} />
             </div>
             { view.footer }
+            <Announcer text={announcement} occasion={demo.actions} />
             <Motion run={demo.run} {cues} {elapsed} is_paused={is_paused && demo.has_played} />
         </section>
     };
@@ -186,18 +189,19 @@ pub(crate) fn screen(text: &str) -> Html {
     html! { <div class="screen">{ transcript(text) }</div> }
 }
 
-/// Renders a verdict. If `rejected` is true, it is styled as a failure regardless of its tone.
-pub(crate) fn verdict_view(verdict: tsunagu_lessons::Verdict, rejected: bool) -> Html {
-    let tsunagu_lessons::Verdict {
-        tone,
-        summary,
-        reason,
-    } = verdict;
-    html! { <Verdict {rejected} {tone} {summary} {reason} /> }
+/// Prepares a verdict for display. If `rejected` is true, it is styled as a failure regardless of its
+/// tone.
+pub(crate) fn verdict_view(verdict: tsunagu_lessons::Verdict, rejected: bool) -> VerdictProps {
+    VerdictProps {
+        rejected,
+        tone: verdict.tone,
+        summary: verdict.summary.into(),
+        reason: verdict.reason.into(),
+    }
 }
 
-/// Renders a verdict, as a failure if its tone is [`Tone::Danger`].
-pub(crate) fn failure_view(verdict: tsunagu_lessons::Verdict) -> Html {
+/// Prepares a verdict for display, as a failure if its tone is [`Tone::Danger`].
+pub(crate) fn failure_view(verdict: tsunagu_lessons::Verdict) -> VerdictProps {
     let is_failure = verdict.tone == Tone::Danger;
     verdict_view(verdict, is_failure)
 }

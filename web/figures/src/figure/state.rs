@@ -5,7 +5,7 @@ use super::hint::Hint;
 use super::motion::Cue;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_ui::components::Tools;
+use tsunagu_ui::components::{Tools, VerdictProps};
 use yew::prelude::*;
 
 /// A button of the toolbar.
@@ -157,8 +157,8 @@ pub(crate) struct View {
     /// The picture and its controls. Nothing may change its size above a control. A control goes
     /// below what it changes, which is then on the screen whenever the control is.
     pub(crate) body: Html,
-    /// The result of the last click.
-    pub(crate) verdict: Html,
+    /// The result of the last click. A figure that compares clusters has one for each.
+    pub(crate) verdicts: Vec<VerdictProps>,
     /// The few lines of a terminal that prove it, if any. A command starts with `$`.
     pub(crate) evidence: Option<String>,
     /// The sentence that replaces the hints once everything has been discovered.

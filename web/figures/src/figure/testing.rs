@@ -6,6 +6,7 @@ use std::collections::{HashSet, VecDeque};
 use std::hash::Hash;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
+use tsunagu_ui::components::VerdictProps;
 use yew::prelude::*;
 
 impl<S: State> Demo<S> {
@@ -94,20 +95,15 @@ pub(crate) fn view<S: State>(state: &S, next: Option<S::Click>, lang: Lang) -> V
     })
 }
 
-/// Returns a verdict as lines: the tone of its icon in brackets with its sentence, and then its
+/// Returns each verdict as lines: the tone of its icon in brackets with its sentence, and then its
 /// reason.
-pub(crate) fn verdict_text(verdict: Html) -> String {
-    let html = render(verdict);
+pub(crate) fn verdict_text(verdicts: &[VerdictProps]) -> String {
     let mut text = String::new();
-    for (tag, content) in html.split('<').filter_map(|it| it.split_once('>')) {
-        if let Some((_, tone)) = tag.split_once("data-tone=\"") {
-            text += &format!("[{}] ", tone.split('"').next().unwrap_or_default());
-        } else if tag == "/strong" || tag == "/p" {
-            text.push('\n');
-        } else if tag == "p" {
-            text += "  ";
+    for verdict in verdicts {
+        text += &format!("[{}] {}\n", verdict.tone_name(), verdict.summary);
+        if !verdict.reason.is_empty() {
+            text += &format!("  {}\n", verdict.reason);
         }
-        text += content;
     }
     text
 }
@@ -123,7 +119,7 @@ pub(crate) fn script<S: State>(opening: S, lang: Lang) -> String {
         .zip(1..)
     {
         let view = view(&demo.state, None, lang);
-        for line in (verdict_text(view.verdict) + &view.evidence.unwrap_or_default())
+        for line in (verdict_text(&view.verdicts) + &view.evidence.unwrap_or_default())
             .lines()
             .filter(|it| !it.is_empty())
         {

@@ -132,7 +132,7 @@ impl State for Rc<Comparison> {
                     </div>
                 </>
             },
-            verdict: failure_view(messages::verdict(self, now, lang)),
+            verdicts: vec![failure_view(messages::verdict(self, now, lang))],
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

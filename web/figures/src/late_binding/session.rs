@@ -137,7 +137,7 @@ impl<S: Drawn> State for Session<S> {
         View {
             class: classes!("sandbox-figure", S::SLUG),
             body: self.scenario.picture(&self.scene, context),
-            verdict: failure_view(self.scenario.verdict(context.lang)),
+            verdicts: vec![failure_view(self.scenario.verdict(context.lang))],
             evidence: self.scenario.evidence(&self.scene),
             takeaway: (self.scene.takeaway)(context.lang),
             ..View::default()

@@ -121,7 +121,11 @@ impl State for Unreachable {
         View {
             class: "unreachable".into(),
             body: html! { <div class="clusters">{ for clusters }</div> },
-            verdict: failure_view(unreachable::verdict(self.last(), in_progress, lang)),
+            verdicts: vec![failure_view(unreachable::verdict(
+                self.last(),
+                in_progress,
+                lang,
+            ))],
             takeaway: Text::Takeaway.text(lang),
             ..View::default()
         }

@@ -102,7 +102,7 @@ impl State for Rc<Run> {
             class: "request-path".into(),
             data: vec![("data-writer", Some(drawing::ORDERS.attribute().into()))],
             body: drawing.render(),
-            verdict: failure_view(messages::verdict(&tick.status, lang)),
+            verdicts: vec![failure_view(messages::verdict(&tick.status, lang))],
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

@@ -84,7 +84,7 @@ impl State for SingleFailure {
                     { screen(error.as_deref().unwrap_or(APPLIED)) }
                 </>
             },
-            verdict: failure_view(messages::verdict(&world, lang)),
+            verdicts: vec![failure_view(messages::verdict(&world, lang))],
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

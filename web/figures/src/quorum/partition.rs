@@ -161,7 +161,10 @@ impl State for Vpn {
                     { parts.steps() }
                 </>
             },
-            verdict: verdict_view(messages::verdict(state, lang), self.outcome() != "ok"),
+            verdicts: vec![verdict_view(
+                messages::verdict(state, lang),
+                self.outcome() != "ok",
+            )],
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

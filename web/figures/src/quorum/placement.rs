@@ -156,7 +156,7 @@ impl State for Placement {
                     <VoteBar {lang} {votes} label={Some(votes_label)} />
                 </>
             },
-            verdict: verdict_view(messages::verdict(layout, lang), false),
+            verdicts: vec![verdict_view(messages::verdict(layout, lang), false)],
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

@@ -185,10 +185,10 @@ impl State for SlowVpn {
                     </div>
                 </>
             },
-            verdict: verdict_view(
+            verdicts: vec![verdict_view(
                 self.verdict(stage, lang),
                 stage == Stage::Result && self.outcome() != "ok",
-            ),
+            )],
             takeaway: Text::Takeaway.text(lang),
             ..View::default()
         }

@@ -273,7 +273,7 @@ fn a_safe_move_is_reported_once_however_many_pods_have_waited() {
 fn the_chapters_demo_speaks_in_the_words_on_its_buttons() {
     for state in states(Scene::Full) {
         let view = view(&state, None, Lang::Ja);
-        let shown = render(view.body) + &verdict_text(view.verdict);
+        let shown = render(view.body) + &verdict_text(&view.verdicts);
         for term in [
             "アタッチ",
             "デタッチ",
@@ -291,7 +291,7 @@ fn the_chapters_demo_speaks_in_the_words_on_its_buttons() {
 fn the_icon_the_words_and_the_picture_describe_the_last_click() {
     for state in states(Scene::Full) {
         let view = view(&state, None, Lang::En);
-        let (picture, verdict) = (render(view.body), verdict_text(view.verdict));
+        let (picture, verdict) = (render(view.body), verdict_text(&view.verdicts));
         let (result, _) = verdict.split_once('\n').expect("two lines");
         let check = |holds: bool, what| assert!(holds, "{what}: {}\n{verdict}", state.permalink());
 

@@ -35,7 +35,7 @@ pub(super) fn Author(pane: &PaneProps) -> Html {
             if is_stale {
                 <p class="notice">{ state.text(Text::AwaitsPreview) }</p>
             } else if state.record_request().is_none() {
-                { verdict(pane) }
+                <div role="status">{ verdict(pane) }</div>
             }
             <div class="texts">
                 { field(Text::TitleField, &["title"], TITLE_LENGTH, &task.title) }

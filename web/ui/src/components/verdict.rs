@@ -18,7 +18,19 @@ pub struct VerdictProps {
     pub reason: AttrValue,
 }
 
-/// The current status as a bold sentence and a reason. Screen readers announce changes.
+impl VerdictProps {
+    /// Returns the value of `data-tone`: `rejected`, or the name of the tone.
+    #[must_use]
+    pub fn tone_name(&self) -> &'static str {
+        if self.rejected {
+            "rejected"
+        } else {
+            self.tone.as_str()
+        }
+    }
+}
+
+/// The current status as a bold sentence and a reason.
 #[component]
 pub fn Verdict(props: &VerdictProps) -> Html {
     let VerdictProps {
@@ -33,9 +45,8 @@ pub fn Verdict(props: &VerdictProps) -> Html {
         Tone::Plain => Shape::Dot,
         Tone::Success => Shape::Check,
     };
-    let data_tone = if *rejected { "rejected" } else { tone.as_str() };
     html! {
-        <div class="verdict" data-role="verdict" data-tone={data_tone} role="status">
+        <div class="verdict" data-role="verdict" data-tone={props.tone_name()}>
             <Icon {shape} />
             <strong>{ unbroken(summary) }</strong>
             if !reason.is_empty() {

@@ -1,0 +1,32 @@
+//! What a screen reader says in answer to an action.
+
+use super::demo::Demo;
+use super::state::{State, View};
+use tsunagu_i18n::Lang;
+use tsunagu_ui::Label;
+
+/// Returns the feedback of a figure as one text: what happened, why, and then the `hint` or the
+/// takeaway.
+///
+/// On the way to its result, a clock moves on sooner than all that can be spoken. So the events in
+/// between are announced without their reasons.
+pub(super) fn announcement<S: State>(
+    demo: &Demo<S>,
+    view: &View,
+    hint: Option<&str>,
+    lang: Lang,
+) -> String {
+    let mut sentences: Vec<&str> = Vec::new();
+    for verdict in &view.verdicts {
+        sentences.push(&verdict.summary);
+        if !demo.is_playing_toward_result() {
+            sentences.push(&verdict.reason);
+        }
+    }
+    sentences.extend(hint);
+    if demo.shows_takeaway() {
+        sentences.extend([Label::Takeaway.text(lang).trim_end(), view.takeaway]);
+    }
+    sentences.retain(|sentence| !sentence.is_empty());
+    sentences.join(" ")
+}

@@ -1,0 +1,45 @@
+//! The live region through which a screen reader answers the reader's actions.
+
+use gloo::timers::callback::Timeout;
+use web_sys::Node;
+use yew::prelude::*;
+
+/// How long a text must stay the same before it is announced, in milliseconds. The state of the
+/// control is then spoken first, and a quick series of actions gets one answer.
+const DELAY: u32 = 250;
+
+/// Properties for [`Announcer`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct AnnouncerProps {
+    /// The whole announcement, in sentences.
+    pub text: AttrValue,
+    /// A number that changes when the same text must be announced again, as after a second refusal.
+    #[prop_or_default]
+    pub occasion: usize,
+}
+
+/// Has a screen reader speak `text` after each change of the properties, but not the first text.
+///
+/// The text is the only node of a `<div>` without a role. Orca 48 ignores a change of text in any
+/// other element if it comes within 100 ms of another, as on a running clock.
+#[component]
+pub fn Announcer(props: &AnnouncerProps) -> Html {
+    let region = use_node_ref();
+    let is_first_render = use_mut_ref(|| true);
+    use_effect_with(props.clone(), {
+        let region = region.clone();
+        move |props| {
+            let region = region.get().filter(|_| !is_first_render.replace(false));
+            let timer = region.map(|region| announce(region, props.text.clone()));
+            move || drop(timer)
+        }
+    });
+    html! { <div class="visually-hidden" data-role="announcement" aria-live="polite" ref={region} /> }
+}
+
+/// Fills a live region after the [`DELAY`], unless the timer is dropped first.
+fn announce(region: Node, text: AttrValue) -> Timeout {
+    // A browser reports only the difference between the old text and the new one.
+    region.set_text_content(None);
+    Timeout::new(DELAY, move || region.set_text_content(Some(&text)))
+}
