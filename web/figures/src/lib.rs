@@ -3,6 +3,7 @@
 //! A [`figure`] is a Yew component built from the shared components of `tsunagu-ui`. Each lesson
 //! has a module with its figures, and with the tables of its article that a simulator computes.
 
+mod description;
 pub mod figure;
 pub mod late_binding;
 pub mod node_failure;

@@ -1,6 +1,7 @@
 //! What the figures with a volume and its nodes share: the file on the volume, the line to a node,
 //! and the motion along it.
 
+use crate::description::Description;
 use crate::figure::clock::{BEAT, Clock};
 use crate::figure::motion::{Cue, Direction, Token};
 use tsunagu_i18n::{Lang, texts};
@@ -135,12 +136,19 @@ pub(crate) struct Line {
 }
 
 impl Line {
-    pub(crate) fn render(self) -> Html {
+    /// Renders the line to the node of this name.
+    pub(crate) fn render(self, node: &str, lang: Lang) -> Html {
+        let description = match self.state {
+            Some("attached") => Description::Attached,
+            Some("stale") => Description::PossiblyInUse,
+            _ => Description::NotAttached,
+        };
         let (from, to) = (self.from.x(), self.to.x());
         let corner = |x: u8| html! { <circle cx={x.to_string()} cy="8" r="0.1" /> };
         html! {
-            <div class={classes!("attachment", self.to.class(), self.state)} aria-hidden="true">
-                <svg class="line" viewBox="0 0 100 34" preserveAspectRatio="none">
+            <div class={classes!("attachment", self.to.class(), self.state)}>
+                { description.render(node, lang) }
+                <svg class="line" viewBox="0 0 100 34" preserveAspectRatio="none" aria-hidden="true">
                     <path d={format!("M{from} 0V8H{to}V34")} />
                     { corner(from) }{ corner(to) }
                 </svg>

@@ -129,6 +129,10 @@ tsunagu_i18n::texts! {
         Replay: "再生", "Replay";
         SkipAhead: "時間を進める", "Skip ahead";
         Attached: "繋がったまま", "still attached";
+        WireConnected: "{volume}：このノードに接続済み", "{volume}: connected to this node";
+        WireDisconnecting: "{volume}：このノードから切断中", "{volume}: being disconnected from this node";
+        WireWaiting: "{volume}：接続待ち", "{volume}: not connected yet";
+        WireBlocked: "{volume}：接続できない", "{volume}: cannot be connected";
         Usage: "{percent}% 使用", "{percent}% full";
         Omitted: "ほか {count} 個は省略", "{count} more not drawn";
 

@@ -10,6 +10,6 @@ mod text;
 
 pub use history::{fragment, replace_url};
 pub use panic::panic_hook;
-pub use text::{ARROW, inline_code, inline_code_with, unbroken, with_word_breaks};
+pub use text::{ARROW, inline_code, inline_code_with, unbroken, visually_hidden, with_word_breaks};
 
 pub use label::Label;

@@ -22,6 +22,11 @@ pub fn inline_code_with(text: &str, replace: impl Fn(&str) -> Option<Html>) -> H
     text.split('`').enumerate().map(span).collect()
 }
 
+/// Renders text that only screen readers present. Spaces keep it apart from the words around it.
+pub fn visually_hidden(text: &str) -> Html {
+    html! { <span class="visually-hidden">{ " " }{ text }{ " " }</span> }
+}
+
 /// Renders text without line breaks in a name such as `node-a`, or between a number and its
 /// Japanese counter, as in `1 台`. No-break characters would spoil searching and copying.
 pub fn unbroken(text: &str) -> Html {

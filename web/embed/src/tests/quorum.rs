@@ -100,7 +100,7 @@ async fn host_switches_are_outside_the_site_card() {
         figure.attributes(".site button", "data-domain"),
         ["site-a", "site-b"]
     );
-    assert_eq!(figure.text("[data-domain=host-2]"), "host-2");
+    assert_eq!(figure.text("[data-domain=host-2] b"), "host-2");
 }
 
 #[wasm_bindgen_test]

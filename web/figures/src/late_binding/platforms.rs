@@ -1,6 +1,7 @@
 //! The drawing of the `cold-start` figure: the warm pool, and a row for each user with their pod on
 //! either platform.
 
+use crate::description::Description;
 use crate::figure::Clock;
 use crate::figure::motion::{Cue, Direction, Token};
 use std::ops::Range;
@@ -10,6 +11,7 @@ use tsunagu_lessons::late_binding::platform::{Session, Startup};
 use tsunagu_lessons::late_binding::text::cold_start::{self as messages, Label};
 use tsunagu_model::time::Millis;
 use tsunagu_ui::components::{Icon, Shape, Writer};
+use tsunagu_ui::visually_hidden;
 use yew::prelude::*;
 
 /// The number of users that are drawn. Earlier ones leave at the top.
@@ -83,16 +85,18 @@ impl Platforms<'_> {
 
     fn row(&self, user: usize) -> Html {
         let [cold, warm] = self.comparison.sessions_of(user);
-        let writer = Writer(user).attribute();
+        let (writer, number) = (Writer(user).attribute(), (user + 1).to_string());
         html! {
             <li key={user} data-user={user.to_string()}>
+                { Description::WithoutPool.render(&number, self.lang) }
                 { self.session(SIDES[0], cold, &writer) }
                 <span class="user" data-writer={writer.clone()}>
-                    <Icon shape={Shape::Person} />{ user + 1 }
+                    <Icon shape={Shape::Person} /><span aria-hidden="true">{ &number }</span>
                     if warm.arrival.is_new_user {
                         <small>{ Label::FirstVisit.text(self.lang) }</small>
                     }
                 </span>
+                { Description::WithPool.render(&number, self.lang) }
                 { self.session(SIDES[1], warm, &writer) }
             </li>
         }
@@ -112,7 +116,7 @@ impl Platforms<'_> {
                 if now >= session.mounted {
                     <span class="mounted" data-term="pv" data-writer={writer.to_owned()}>
                         <Icon shape={Shape::Disk} />
-                        <span class="visually-hidden">{ Label::Mounted.text(lang) }</span>
+                        { visually_hidden(Label::Mounted.text(lang)) }
                     </span>
                 }
             </>
@@ -130,6 +134,9 @@ impl Platforms<'_> {
                     <span class="pod absent">{ Label::Unassigned.text(lang) }</span>
                 }
                 <span class="wait"><Icon {shape} />{ messages::estimate(session.wait(now), lang) }</span>
+                if now < session.served {
+                    { visually_hidden(tsunagu_ui::Label::Waits.text(lang)) }
+                }
             </div>
         }
     }

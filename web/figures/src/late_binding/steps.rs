@@ -2,6 +2,7 @@
 
 use super::session::{Drawn, Scene};
 use super::volume::Volume;
+use crate::description::Description;
 use crate::figure::{Context, Figure, Hint, figure};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::Verdict;
@@ -164,6 +165,10 @@ fn columns(world: &World, before: Option<&World>, next_pod: PodId, lang: Lang) -
         let is_unmounted_but_open = column
             .pod()
             .is_some_and(|pod| world.pod(pod).mounts.is_empty());
+        let description = match is_unmounted_but_open {
+            true => Description::OpenIn,
+            false => Description::MountedIn,
+        };
         let has_moved = !previous.contains(&column);
         html! {
             <>
@@ -174,6 +179,7 @@ fn columns(world: &World, before: Option<&World>, next_pod: PodId, lang: Lang) -
                     if files_changed || has_moved {
                         <Volume {files} {lang} />
                     }
+                    { column.pod().map(|pod| description.render(world.pod_name(pod).as_str(), lang)) }
                 </div>
             </>
         }

@@ -19,7 +19,10 @@ const MINUTES_AFTER: f64 = 22.0;
 /// sixteenth of a rem.
 const HEIGHT: f64 = 122.0;
 
-/// The y coordinates of the bars for node-a and node-b. The node names are drawn above them.
+/// The node of each lane.
+const NODES: [&str; 2] = ["node-a", "node-b"];
+
+/// The y coordinate of the bars in each lane. The node names are drawn above them.
 const BAR_TOPS: [f64; 2] = [38.0, 90.0];
 const BAR_HEIGHT: f64 = 28.0;
 
@@ -64,8 +67,7 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
             if is_revealed {
                 { axis(lang) }
             }
-            { lane("node-a", BAR_TOPS[0]) }
-            { lane("node-b", BAR_TOPS[1]) }
+            { for NODES.into_iter().zip(BAR_TOPS).map(|(name, top)| lane(name, top)) }
             if has_marker {
                 { fix_marker(simulation.outage, lang) }
             }
@@ -78,11 +80,17 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
     }
 }
 
-/// Returns the text alternative of the timeline: the labels of the bars, in order.
+/// Returns the text alternative of the timeline: the labels of each node's bars, in order.
 fn alt_text(bars: &[Bar], lang: Lang) -> String {
-    let captions = bars.iter().filter_map(|bar| bar.caption.as_ref());
-    let texts: Vec<_> = captions.map(String::as_str).collect();
-    format!("{}: {}", Label::Picture.text(lang), texts.join(" → "))
+    let mut text = Label::Picture.text(lang).to_owned();
+    for (lane, node) in NODES.into_iter().enumerate() {
+        let bars = bars.iter().filter(|bar| bar.lane == lane);
+        let captions = Vec::from_iter(bars.filter_map(|bar| bar.caption.as_deref()));
+        if !captions.is_empty() {
+            text += &format!(". {node}: {}", captions.join(" → "));
+        }
+    }
+    text
 }
 
 fn lane(name: &'static str, top: f64) -> Html {

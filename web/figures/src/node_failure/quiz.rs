@@ -4,6 +4,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_failure::Guess;
 use tsunagu_lessons::node_failure::text::{self as messages, Label};
 use tsunagu_ui::components::{Icon, Shape};
+use tsunagu_ui::visually_hidden;
 use web_sys::{FocusOptions, HtmlElement};
 use yew::prelude::*;
 
@@ -79,7 +80,7 @@ pub(super) fn Quiz(props: &QuizProps) -> Html {
                     { messages::guessed(guess, lang) }
                     if is_over {
                         <Icon {shape} />
-                        <span class="visually-hidden">{ grade.text(lang) }</span>
+                        { visually_hidden(grade.text(lang)) }
                     }
                 </p>
             } else {

@@ -225,8 +225,8 @@ impl Picture<'_> {
         let problem = if is_running { Text::CutOff } else { Text::Off };
         html! {
             <>
-                { Line { from: Column::Center, to, state, refusal: None }.render() }
-                <div class={classes!("node", to.class())} data-term="node" data-node={name} data-attached={attached.to_string()}>
+                { Line { from: Column::Center, to, state, refusal: None }.render(name, lang) }
+                <div class={classes!("node", to.class())} role="group" aria-label={name} data-term="node" data-node={name} data-attached={attached.to_string()}>
                     <b>{ name }</b>
                     <em>{ has_failed.then(|| problem.text(lang)) }</em>
                     <Pods {lang} pods={Vec::from_iter(is_running.then_some(pod))} {attached} />

@@ -2,14 +2,17 @@
 //! them, and the requests that travel along the wires.
 
 use super::{result, term};
+use crate::description::Description;
 use crate::figure::motion::{Cue, Direction, Token};
 use crate::storage::{order, writer_of};
 use std::ops::Range;
 use tsunagu_i18n::Lang;
+use tsunagu_i18n::template::list;
 use tsunagu_lessons::outage::request_path::{Tally, Tick};
 use tsunagu_lessons::outage::shop::{Part, PodState, ShopPod, Status};
 use tsunagu_lessons::outage::text::request_path::{self as messages, Label};
 use tsunagu_ui::components::{File, FileDisk, Icon, Shape, Writer};
+use tsunagu_ui::visually_hidden;
 use yew::prelude::*;
 
 /// A point of the drawing: a percentage of its width, and sixteenths of a rem from its top.
@@ -183,8 +186,8 @@ impl Drawing<'_> {
             <div class="drawing">
                 { self.source("orders", Label::Orders.text(lang), self.tick.orders, status.is_served()) }
                 { self.source("applies", "kubectl apply", self.tick.applies, status.has_api()) }
-                <p class="site" data-site="a" data-term="site">{ Label::SiteA.text(lang) }</p>
-                <p class="site" data-site="b" data-term="site">{ Label::SiteB.text(lang) }</p>
+                <p class="site" data-site="a" data-term="site" aria-hidden="true">{ Label::SiteA.text(lang) }</p>
+                <p class="site" data-site="b" data-term="site" aria-hidden="true">{ Label::SiteB.text(lang) }</p>
                 { self.wires() }
                 { self.switch(Part::LoadBalancer, Html::default()) }
                 { for [Part::M1, Part::M2].map(|member| self.member(member)) }
@@ -258,11 +261,11 @@ impl Drawing<'_> {
                 html! { <small>{ Label::NoPod.text(self.lang) }</small> },
             );
         };
-        let shape = match state {
-            PodState::Evicted | PodState::Stopped => Shape::Cross,
-            PodState::Starting => Shape::Clock,
-            PodState::NotReady => Shape::Question,
-            PodState::Ready => Shape::Check,
+        let (shape, label) = match state {
+            PodState::Evicted | PodState::Stopped => (Shape::Cross, Label::PodStopped),
+            PodState::Starting => (Shape::Clock, Label::PodStarting),
+            PodState::NotReady => (Shape::Question, Label::PodNotReady),
+            PodState::Ready => (Shape::Check, Label::PodReady),
         };
         let pod = html! {
             <span
@@ -271,7 +274,7 @@ impl Drawing<'_> {
                 data-state={<&str>::from(state)}
                 data-writer={writer_of(name.as_str()).attribute()}
             >
-                <Icon {shape} />{ name.as_str() }
+                <Icon {shape} />{ name.as_str() }{ visually_hidden(label.text(self.lang)) }
             </span>
         };
         self.switch(node, pod)
@@ -292,7 +295,21 @@ impl Drawing<'_> {
             >
                 <strong><Icon shape={Shape::Power} />{ messages::part(part, self.lang) }</strong>
                 { content }
+                { self.location(part) }
             </button>
+        }
+    }
+
+    /// Tells a screen reader in which site a part is drawn.
+    fn location(&self, part: Part) -> Html {
+        let lang = self.lang;
+        let (site_a, site_b) = (Label::SiteA.text(lang), Label::SiteB.text(lang));
+        match part {
+            Part::LoadBalancer | Part::M1 | Part::M2 => Description::Location.render(site_a, lang),
+            Part::Vpn => Description::Links.render(&list(&[site_a, site_b], lang), lang),
+            Part::NodeB1 | Part::NodeB2 | Part::M3 | Part::Storage => {
+                Description::Location.render(site_b, lang)
+            }
         }
     }
 

@@ -175,21 +175,34 @@ impl Group {
 }
 
 /// Returns the current members that depend on a domain.
-fn dependents(placement: &Placement, domain: DomainId) -> Members {
+pub(super) fn dependents(placement: &Placement, domain: DomainId) -> Members {
     let uses_domain = |&id: &MemberId| {
-        placement.member(id).is_some_and(|member| {
-            member
-                .dependencies
-                .0
-                .iter()
-                .any(|group| group.contains(domain))
-        })
+        let member = placement.member(id);
+        member.is_some_and(|member| includes(&member.dependencies, domain))
     };
     placement
         .current_members()
         .iter()
         .filter(uses_domain)
         .collect()
+}
+
+/// Returns the domains at the ends of the links that depend on a domain.
+pub(super) fn linked_by(placement: &Placement, domain: DomainId) -> Domains {
+    let mut ends = Domains::EMPTY;
+    for link in placement.links() {
+        if let LinkEnds::Domains(a, b) = link.ends
+            && includes(&link.dependencies, domain)
+        {
+            ends = ends.with(a).with(b);
+        }
+    }
+    ends
+}
+
+/// Returns whether a domain is required, or is one of several alternatives.
+fn includes(dependencies: &Dependencies, domain: DomainId) -> bool {
+    dependencies.0.iter().any(|group| group.contains(domain))
 }
 
 /// Returns the domain of the link between two groups, if the link depends on exactly one.

@@ -1,10 +1,12 @@
 //! A diagram of the cluster with an on/off switch for every failure domain.
 
-use super::diagram::{ClickTarget, Group, MemberSlot};
+use super::diagram::{ClickTarget, Group, MemberSlot, dependents, linked_by};
 use super::picture::{Badge, DomainSwitch, Picture, domain_name, member_name};
 use super::votes::VoteBar;
+use crate::description::Description;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
+use tsunagu_i18n::template::list;
 use tsunagu_lessons::quorum::MemberStatus;
 use tsunagu_model::quorum::{DomainId, World};
 use yew::prelude::*;
@@ -112,9 +114,31 @@ impl FailurePictureProps {
                 suggested={self.next == Some(target.domain)}
                 onclick={self.onclick.reform(move |()| clicked.clone())}
             >
+                { self.purpose(target.domain) }
                 { children }
             </DomainSwitch>
         }
+    }
+
+    /// Tells a screen reader which members depend on a domain, or else which sites it links.
+    fn purpose(&self, domain: DomainId) -> Option<Html> {
+        let (world, placement) = (&self.world, self.world.placement());
+        let members = dependents(placement, domain);
+        let (description, names) = if members.is_empty() {
+            let sites = linked_by(placement, domain).iter();
+            (
+                Description::Links,
+                Vec::from_iter(sites.map(|id| domain_name(world, id))),
+            )
+        } else {
+            let members = members.iter();
+            (
+                Description::UsedBy,
+                Vec::from_iter(members.map(|id| member_name(world, id))),
+            )
+        };
+        let names = Vec::from_iter(names.iter().map(AttrValue::as_str));
+        (!names.is_empty()).then(|| description.render(&list(&names, self.lang), self.lang))
     }
 
     fn badge(&self, slot: &MemberSlot) -> Badge {

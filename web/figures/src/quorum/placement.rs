@@ -238,9 +238,10 @@ impl Parts<'_> {
     fn card(&self, class: &'static str, domain: DomainId, content: Html) -> Html {
         let name = domain_name(self.world, domain);
         let is_single_point = self.single_points.contains(domain);
-        let drop = (class == "host").then(|| name.clone());
+        // The picture has grouped the hosts by site already.
+        let host = (class == "host").then(|| name.clone());
         html! {
-            <div {class} data-drop={drop} data-domain={&name} data-single-point={is_single_point.to_string()}>
+            <div {class} role={host.as_ref().map(|_| "group")} aria-label={&host} data-drop={&host} data-domain={&name} data-single-point={is_single_point.to_string()}>
                 <header>
                     <b>{ &name }</b>
                     if is_single_point { { self.single_point_tag() } }

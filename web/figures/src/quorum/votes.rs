@@ -4,6 +4,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_lessons::quorum::text::{self as messages, Label};
 use tsunagu_model::quorum::VoteCount;
 use tsunagu_ui::components::{Icon, Shape};
+use tsunagu_ui::visually_hidden;
 use yew::prelude::*;
 
 /// Properties for [`VoteBar`].
@@ -24,17 +25,18 @@ pub(super) struct VoteBarProps {
 pub(super) fn VoteBar(VoteBarProps { lang, votes, label }: &VoteBarProps) -> Html {
     let (connected, partitioned) = (votes.connected.len(), votes.isolated.len());
     let cell = |index: usize| {
-        let (state, shape) = if index < connected {
-            ("connected", Some(Shape::Check))
+        let (state, shape, label) = if index < connected {
+            ("connected", Some(Shape::Check), Label::VoteCounts)
         } else if index < connected + partitioned {
-            ("partitioned", Some(Shape::Question))
+            ("partitioned", Some(Shape::Question), Label::VoteCutOff)
         } else {
-            ("gone", None)
+            ("gone", None, Label::Down)
         };
         let needed = (index + 1 == votes.needed).then(|| messages::quorum_label(*votes, *lang));
         html! {
             <li key={index} class={state}>
                 if let Some(shape) = shape { <Icon {shape} /> }
+                { visually_hidden(label.text(*lang)) }
                 if let Some(needed) = needed { <span class="needed">{ needed }</span> }
             </li>
         }

@@ -28,7 +28,7 @@ pub(super) fn view(state: &Rollout, context: &Context<Click>) -> Html {
                 <FileDisk {lang} volume={state.volume_label().to_owned()} {file} />
             </div>
             <NewPod {lang} />
-            <>{ for Target::ALL.map(|target| attachment(frame, target)) }</>
+            <>{ for Target::ALL.map(|target| attachment(frame, target, lang)) }</>
             <>{ for Target::ALL.map(|target| node(state, target, context)) }</>
             if frame.is_deadlocked {
                 <div class="cycle">
@@ -48,7 +48,7 @@ fn column(target: Target) -> Column {
 }
 
 /// Renders the line from the volume to a node. It is crossed out during a Multi-Attach error.
-fn attachment(frame: &Frame, target: Target) -> Html {
+fn attachment(frame: &Frame, target: Target, lang: Lang) -> Html {
     let has_new_pod = frame.new_pod.as_ref().is_some_and(|pod| pod.node == target);
     let is_blocked = has_new_pod && frame.multi_attach.is_some();
     let is_attached = frame.volume_nodes.contains(&target);
@@ -60,7 +60,7 @@ fn attachment(frame: &Frame, target: Target) -> Html {
             .or(is_blocked.then_some("blocked")),
         refusal: is_blocked.then(|| "Multi-Attach".to_owned()),
     };
-    line.render()
+    line.render(target.name(), lang)
 }
 
 /// Returns the cues for what has happened since the previous frame, and for the pods' writes.

@@ -2,6 +2,7 @@
 //! the pods that mount it.
 
 use super::Click;
+use crate::description::Description;
 use crate::figure::{Context, NewPod};
 use crate::storage::{Column, Line, Orders, writer_of};
 use tsunagu_i18n::Lang;
@@ -59,7 +60,7 @@ impl Picture<'_> {
             .map_or(Column::Center, |&node| column_of(scene, node));
         let zones = nodes.iter().filter_map(|&node| {
             let class = classes!("zone", column_of(scene, node).class());
-            Some(html! { <div {class}>{ zone_of(node)?.to_string() }</div> })
+            Some(html! { <div {class} aria-hidden="true">{ zone_of(node)?.to_string() }</div> })
         });
         let binding = cluster.settings.binding.as_str();
         html! {
@@ -76,6 +77,7 @@ impl Picture<'_> {
                         absent={messages::no_volume(scene, lang)}
                         file={orders(cluster).file(lang)}
                     />
+                    { volume_zone.map(|zone| Description::Location.render(zone.as_str(), lang)) }
                 </div>
                 if matches!(scene, Scene::Sharing | Scene::Moving) {
                     <NewPod {lang} />
@@ -83,7 +85,7 @@ impl Picture<'_> {
                     // These pods wait for the scheduler, so they have no node.
                     <Pods {lang} pods={Vec::from_iter(waiting_pods(cluster, NODE_B))} attached=false />
                 }
-                <>{ for nodes.iter().map(|&node| self.line(cluster, node, volume_column)) }</>
+                <>{ for nodes.iter().filter_map(|&node| self.line(cluster, node, volume_column)) }</>
                 <>{ for nodes.iter().filter_map(|&node| self.node(cluster, node)) }</>
             </div>
         }
@@ -122,7 +124,8 @@ impl Picture<'_> {
         }
     }
 
-    fn line(&self, cluster: &Cluster, node: NodeId, from: Column) -> Html {
+    fn line(&self, cluster: &Cluster, node: NodeId, from: Column) -> Option<Html> {
+        let name = cluster.history.now().node(node)?.name.as_str();
         // What a pod waits for stays in the picture for as long as the pod does.
         let obstacle = waiting_pods(cluster, node)
             .next()
@@ -137,13 +140,13 @@ impl Picture<'_> {
         } else {
             cluster.may_be_used_on(node).then_some("stale")
         };
-        Line {
+        let line = Line {
             from,
             to: column_of(cluster.scene, node),
             state,
             refusal: refusal.map(|it| it.text),
-        }
-        .render()
+        };
+        Some(line.render(name, self.context.lang))
     }
 
     fn node(&self, cluster: &Cluster, id: NodeId) -> Option<Html> {
@@ -173,6 +176,7 @@ impl Picture<'_> {
             >
                 <header>
                     <b>{ node.name.as_str() }</b>
+                    { node.zone.as_ref().map(|zone| Description::Location.render(zone.as_str(), lang)) }
                     if (scene, id) == (Scene::Zones, NODE_A) {
                         <em>{ Label::Full.text(lang) }</em>
                     }

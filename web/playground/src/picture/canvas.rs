@@ -9,7 +9,7 @@ use tsunagu_protocol::picture::{
     Disk, Look, Machine, Object, PodFile, Selection, Slot, Span, Wire,
 };
 use tsunagu_ui::components::{File, FileDisk, Icon, Shape, Writer};
-use tsunagu_ui::{unbroken, with_word_breaks};
+use tsunagu_ui::{unbroken, visually_hidden, with_word_breaks};
 use yew::prelude::*;
 
 /// How full a disk has to be for a warning, in percent.
@@ -42,7 +42,7 @@ impl Canvas<'_> {
                     <div class="disks">{ for picture.disks.iter().map(|disk| self.disk(disk)) }</div>
                     <div class="wires" aria-hidden="true">{ for layout.wires().into_iter().map(wire) }</div>
                 }
-                <div class="areas" data-columns={total_columns(&stacks).to_string()}>{ for zones.map(|zone| self.zone(zone)) }</div>
+                <div class="areas" data-columns={total_columns(&stacks).to_string()}>{ for zones.map(|zone| self.zone(zone, &picture.disks)) }</div>
                 <p class={classes!("legend", picture.has_lost_quorum.then_some("outage"))}>
                     if !picture.legend.is_empty() { <span>{ label(&picture.legend) }</span> }
                     if picture.omitted > 0 { <span class="omitted">{ omitted }</span> }
@@ -72,23 +72,23 @@ impl Canvas<'_> {
         html! { <button type="button" {class} aria-pressed={pressed.map(|it| it.to_string())} {onclick}>{ label }</button> }
     }
 
-    fn zone(&self, stacks: &[Stack<'_>]) -> Html {
+    fn zone(&self, stacks: &[Stack<'_>], disks: &[Disk]) -> Html {
         let zone = &stacks[0][0].zone;
         html! {
-            <div class="area" data-columns={total_columns(stacks).to_string()}>
+            <div class="area" role={(!zone.label.is_empty()).then_some("group")} data-columns={total_columns(stacks).to_string()}>
+                // The name is drawn below the nodes, and read before them.
+                if !zone.label.is_empty() { { self.object("area-name", zone, None) } }
                 for stack in stacks {
                     <div class="stack" data-columns={layout::width(stack).to_string()}>
-                        { for stack.iter().map(|it| self.machine(it)) }
+                        { for stack.iter().map(|it| self.machine(it, disks)) }
                     </div>
                 }
-                if !zone.label.is_empty() { { self.object("area-name", zone, None) } }
             </div>
         }
     }
 
-    fn machine(&self, machine: &Machine) -> Html {
-        let slots =
-            html! { <div class="slots">{ for machine.slots.iter().map(|it| self.slot(it)) }</div> };
+    fn machine(&self, machine: &Machine, disks: &[Disk]) -> Html {
+        let slots = html! { <div class="slots">{ for machine.slots.iter().map(|it| self.slot(it, disks)) }</div> };
         let Some(node) = &machine.node else {
             return html! { <div class="machine nowhere">{ slots }</div> };
         };
@@ -104,9 +104,9 @@ impl Canvas<'_> {
         }
     }
 
-    fn slot(&self, slot: &Slot) -> Html {
+    fn slot(&self, slot: &Slot, disks: &[Disk]) -> Html {
         let Some(pod) = &slot.pod else {
-            return html! { <div class="slot"><span class="socket">{ Text::Attached.text(self.lang) }</span></div> };
+            return html! { <div class="slot">{ self.describe_wires(slot, disks) }<span class="socket">{ Text::Attached.text(self.lang) }</span></div> };
         };
         let shape = match pod.look {
             Look::Healthy => Shape::Check,
@@ -116,6 +116,7 @@ impl Canvas<'_> {
         };
         html! {
             <div key={pod.id} class="slot">
+                { self.describe_wires(slot, disks) }
                 <div class="mounts">
                     for (path, wire) in &pod.mounts {
                         <span class={<&str>::from(wire)}>{ breakable(path) }</span>
@@ -128,6 +129,23 @@ impl Canvas<'_> {
                 { for pod.notes.iter().map(|it| self.object("", it, None)) }
             </div>
         }
+    }
+
+    /// Tells a screen reader what the lines from the disks to a slot show.
+    fn describe_wires(&self, slot: &Slot, disks: &[Disk]) -> Html {
+        let describe = |(wire, disk): (&Option<Wire>, &Disk)| {
+            let text = match (*wire)? {
+                Wire::Connected | Wire::Connecting => Text::WireConnected,
+                Wire::Disconnecting => Text::WireDisconnecting,
+                Wire::Waiting => Text::WireWaiting,
+                Wire::Blocked => Text::WireBlocked,
+            };
+            Some(visually_hidden(&fill(
+                text.text(self.lang),
+                &[("volume", &disk.name)],
+            )))
+        };
+        slot.wires.iter().zip(disks).filter_map(describe).collect()
     }
 
     fn disk(&self, disk: &Disk) -> Html {
@@ -220,7 +238,7 @@ fn label(spans: &[Span]) -> Html {
         Span::Name(text) => html! { <b>{ text }</b> },
         Span::Warning(text) => html! { <em>{ unbroken(text) }</em> },
         Span::Deleted(text) => html! { <del>{ text }</del> },
-        Span::Hidden(text) => html! { <span class="visually-hidden">{ text }</span> },
+        Span::Hidden(text) => visually_hidden(text),
     };
     html! { for span in spans { { render(span) }{ " " } } }
 }

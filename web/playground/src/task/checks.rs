@@ -4,7 +4,7 @@ use crate::PaneProps;
 use crate::prose::prose;
 use crate::text::Text;
 use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_ui::inline_code;
+use tsunagu_ui::{inline_code, visually_hidden};
 use yew::prelude::*;
 
 pub(super) fn checks(pane: &PaneProps) -> Html {
@@ -40,7 +40,7 @@ fn check(pane: &PaneProps, index: usize) -> Html {
     html! {
         <li data-passed={is_passed.to_string()}>
             <Icon {shape} />
-            <span class="visually-hidden">{ state.text(status) }</span>
+            { visually_hidden(state.text(status)) }
             <p>{ inline_code(&state.task.checks[index].0) }{ " " }{ reason(pane, index) }</p>
             if index == progress.leading() { { instruction(pane) } }
         </li>

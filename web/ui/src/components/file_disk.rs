@@ -1,6 +1,6 @@
 //! A volume, drawn with one of its files.
 
-use crate::Label;
+use crate::{Label, visually_hidden};
 use tsunagu_i18n::Lang;
 use yew::prelude::*;
 
@@ -117,7 +117,7 @@ pub fn FileDisk(props: &FileDiskProps) -> Html {
             <li class={classes!(is_garbled.then_some("garbled"))}>
                 { for pieces.iter().map(piece) }
                 if is_garbled {
-                    <span class="visually-hidden">{ Label::Garbled.text(*lang) }</span>
+                    { visually_hidden(Label::Garbled.text(*lang)) }
                 }
             </li>
         }

@@ -2,7 +2,7 @@
 
 use super::file_disk::Writer;
 use super::icon::{Icon, Shape};
-use crate::Label;
+use crate::{Label, visually_hidden};
 use tsunagu_i18n::Lang;
 use yew::prelude::*;
 
@@ -74,7 +74,7 @@ pub fn Pods(
             >
                 <Icon {shape} />{ &pod.name }
                 if let Some(label) = label {
-                    <span class="visually-hidden">{ label.text(*lang) }</span>
+                    { visually_hidden(label.text(*lang)) }
                 }
             </li>
         }

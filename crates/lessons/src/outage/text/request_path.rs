@@ -23,6 +23,10 @@ texts! {
         Storage: "ストレージ", "Storage";
         Isolated: "孤立", "isolated";
         NoPod: "Pod なし", "no pod";
+        PodStopped: "停止", "stopped";
+        PodStarting: "起動中", "starting";
+        PodNotReady: "NotReady", "NotReady";
+        PodReady: "Ready", "Ready";
     }
 }
 

@@ -22,6 +22,8 @@ texts! {
         Learner: "ラーナー", "learner";
         Unstarted: "未起動", "unstarted";
         Votes: "票", "Votes";
+        VoteCounts: "有効", "counts";
+        VoteCutOff: "分断", "cut off";
         Quorum: "クォーラム", "Quorum";
         SmallestCut: "停止する条件", "Weakest point";
         ToleratedSites: "失える拠点", "Sites you can lose";
