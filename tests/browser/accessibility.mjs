@@ -10,7 +10,11 @@ export async function assertAccessible(page, state = 'initial state') {
   if (await page.evaluate(() => !window.axe)) await page.evaluate(axe);
   const { violations, passedRules } = await page.evaluate(async () => {
     // Describing every element that passes a rule would take longer than checking it.
-    const { violations, passes } = await window.axe.run({ resultTypes: ['violations'] });
+    const { violations, passes } = await window.axe.run({
+      resultTypes: ['violations'],
+      // This rule of WCAG 2.2 is off by default.
+      rules: { 'target-size': { enabled: true } },
+    });
     return { violations, passedRules: passes.length };
   });
   assert.ok(passedRules > 10, 'axe ran its checks');

@@ -15,6 +15,7 @@ import {
   volumesFigure,
 } from './harness.mjs';
 import { runActions } from './actions.mjs';
+import { builtIn, laptop, phone, settled } from './playground.mjs';
 
 const colorModes = {
   light: { colorScheme: 'light' },
@@ -80,6 +81,21 @@ for (const [[lang, colorScheme], paths] of distribute(allPaths, [
       }
     },
   );
+}
+
+for (const [[lang, device], names] of distribute(builtIn, [
+  ['en', laptop],
+  ['ja', phone],
+])) {
+  test(`the challenges, ${lang}, at ${device.viewport.width} px`, device, async ({ page }) => {
+    for (const name of names) {
+      await page.goto('about:blank');
+      await page.goto(`${site().url}/page/${lang}/playground/#${name}`);
+      await ready(page);
+      await settled(page);
+      await assertAccessible(page, name);
+    }
+  });
 }
 
 test(

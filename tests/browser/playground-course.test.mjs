@@ -1,13 +1,13 @@
 // The playground's challenges, their checks, and the course that they make with the lessons.
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
 import { assertAccessible } from './accessibility.mjs';
 import { pathOf, unfoldFigures } from './figures.mjs';
-import { host, ready, repoPath, sample, site, test } from './harness.mjs';
+import { host, ready, sample, site, test } from './harness.mjs';
 import {
   SETTLED,
   TAINT,
   at,
+  builtIn,
   click,
   clipped,
   fileText,
@@ -25,20 +25,18 @@ import {
 const checks = page =>
   page.locator('.checks li').evaluateAll(items => items.map(it => it.dataset.passed === 'true'));
 
-const challenges = readdirSync(repoPath('crates/playground/challenges'))
-  .map(file => file.replace('.yaml', ''))
-  .filter(
-    name =>
-      ![
-        'intro',
-        'example',
-        'empty',
-        'single-node',
-        'late-binding',
-        'quorum',
-        'first-volume',
-      ].includes(name),
-  );
+const challenges = builtIn.filter(
+  name =>
+    ![
+      'intro',
+      'example',
+      'empty',
+      'single-node',
+      'late-binding',
+      'quorum',
+      'first-volume',
+    ].includes(name),
+);
 
 // The native tests solve them all, and try more shortcuts.
 for (const name of sample(challenges, 8)) {

@@ -1,5 +1,7 @@
 // Operates the playground with real keys and clicks.
+import { readdirSync } from 'node:fs';
 import { deflateSync } from 'node:zlib';
+import { repoPath } from './setup.mjs';
 
 export const url = '/page/en/playground/';
 /** With motion, a change takes several seconds. `playground-steps.test.mjs` turns it on. */
@@ -11,6 +13,11 @@ export const phone = {
   hasTouch: true,
   isMobile: true,
 };
+
+/** The names of the built-in challenges, including the introduction and free play. */
+export const builtIn = readdirSync(repoPath('crates/playground/challenges')).map(file =>
+  file.replace('.yaml', ''),
+);
 
 /** Declares node-a out of service. That solves `dead-node`, and loses `partitioned-node`. */
 export const TAINT = 'kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute';

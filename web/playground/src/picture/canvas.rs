@@ -53,7 +53,7 @@ impl Canvas<'_> {
 
     /// Renders an object, with more after its label. A click offers its commands, and selects or deselects it.
     fn object(&self, class: &'static str, object: &Object, more: Option<Html>) -> Html {
-        let label = html! { <>{ label(&object.label) }{ more }</> };
+        let label = html! { <span>{ label(&object.label) }{ more }</span> };
         let Object {
             offers, selects, ..
         } = object.clone();

@@ -164,5 +164,8 @@ fn fit(viewport: &HtmlElement, largest: usize) -> Option<usize> {
 
 fn set_scale(viewport: &HtmlElement, scale: f64) -> Option<()> {
     let style = canvas(viewport)?.style();
+    // This is the same for most scales, so it seldom restyles the buttons that depend on it.
+    let reduction = scale.min(1.0).to_string();
+    style.set_property("--reduction", &reduction).ok()?;
     style.set_property("--scale", &scale.to_string()).ok()
 }
