@@ -241,14 +241,14 @@ test('the focus stays in the figure that was used last', {}, async ({ page }) =>
 });
 
 test('a replayed click does not bring back a reader who has moved on', {}, async ({ page }) => {
-  for (const focused of ['.quiz', '.next-lesson']) {
+  for (const movesFocus of [false, true]) {
     const release = await openSlowly(page, '/page/en/node-failure/', WASM);
     await page.locator('[data-action="guess"]').first().click();
     const next = page.locator('.next-lesson').first();
-    await (focused === '.quiz' ? next.scrollIntoViewIfNeeded() : next.focus());
+    await (movesFocus ? next.focus() : next.scrollIntoViewIfNeeded());
     release();
     await page.locator('[data-role="guess"]').waitFor();
-    await page.locator(`${focused}:focus`).waitFor();
+    if (movesFocus) await page.locator('.next-lesson:focus').waitFor();
     assert.ok((await page.locator('.quiz').boundingBox()).y < 0);
   }
 });
@@ -262,7 +262,7 @@ test('on a slow device, each replayed click waits for the one before', {}, async
   const client = await page.context().newCDPSession(page);
   await client.send('Emulation.setCPUThrottlingRate', { rate: 8 });
   release();
-  await page.locator('.quiz:focus [data-role="guess"][data-correct="true"]').waitFor();
+  await page.locator('.quiz [data-role="guess"][data-correct="true"]').waitFor();
 });
 
 test('a press that was abandoned does not hold back a figure', {}, async ({ page }) => {

@@ -242,7 +242,7 @@ test('Reset warns first, and returns the focus', at('example'), async ({ page })
   await type(page, 'kubectl cordon node-b');
   await click(page, 'reset');
   await page.getByText('only until you change something').waitFor();
-  await click(page, 'close');
+  await page.locator('[data-action="close"]').press('Enter');
   assert.match(await transcript(page), /cordoned/);
   await page.keyboard.press('Enter');
   await page.locator('[data-action="reset"]:focus').waitFor();

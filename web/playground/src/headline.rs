@@ -24,9 +24,11 @@ pub(crate) fn Headline(pane: &PaneProps) -> Html {
     } = pane;
     let message = message(state);
     let can_share = state.progress().is_solved() && !state.is_preview() && state.props.full;
+    // The introduction has no control but its button, which is gone while the deletion plays.
+    let holds_focus = state.is_intro();
     html! {
         <div class="headline">
-            <div role="status">
+            <div tabindex={holds_focus.then_some("-1")} data-interim-focus={holds_focus.then_some("")}>
                 if let Some(Message { title, detail, .. }) = message {
                     <strong>{ title }</strong><p>{ inline_code(detail) }</p>
                 }

@@ -12,14 +12,14 @@ use crate::terminal::{Terminal, Transcript};
 use crate::text::Text;
 use crate::{ByAddress, PaneProps, is_inside, replaceable_button, steps};
 use gloo::events::EventListener;
-use gloo::utils::{document, window};
+use gloo::utils::window;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::{Change, EXAMPLE, View};
-use tsunagu_ui::components::{Button, Toolbar, Tools};
-use tsunagu_ui::{Label, with_word_breaks};
+use tsunagu_ui::components::{Announcer, Button, Toolbar, Tools};
+use tsunagu_ui::{Label, use_focus_successor, with_word_breaks};
 use wasm_bindgen::JsCast;
-use web_sys::{FocusOptions, HtmlElement};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 #[component]
@@ -28,15 +28,7 @@ pub(crate) fn Workbench(pane: &PaneProps) -> Html {
     let (panel, outcome) = (state.screen.panel, outcome(state.progress()));
     let root = use_node_ref();
     let is_expanded = use_expansion(&root);
-    // A control that disappears must not take the keyboard focus with it.
-    use_effect_with(state.is_open.then_some((panel, outcome)), {
-        let root = root.clone();
-        move |&shown| {
-            move || {
-                shown.and_then(|(panel, _)| restore_focus(&root, panel));
-            }
-        }
-    });
+    use_focus_in_workbench(&root, panel);
     let onkeydown = {
         let (pane, root) = (pane.clone(), root.clone());
         move |event| on_key(&event, &pane, &root)
@@ -303,22 +295,20 @@ fn focus_prompt(root: &NodeRef) -> Option<()> {
     prompt.unchecked_into::<HtmlElement>().focus().ok()
 }
 
-/// Focuses the button of a panel that has closed, or else Undo, if nothing has the focus.
-fn restore_focus(root: &NodeRef, panel: Option<Panel>) -> Option<()> {
-    let action = panel.map_or("undo", <&str>::from);
-    document()
-        .active_element()
-        .filter(|it| it.tag_name() == "BODY")?;
-    let button = root
-        .cast::<HtmlElement>()?
-        .query_selector(&format!(
-            "[data-action='{action}'], .intro .headline .button"
-        ))
-        .ok()??;
-    let options = FocusOptions::new();
-    options.set_prevent_scroll(true);
-    button
-        .unchecked_into::<HtmlElement>()
-        .focus_with_options(&options)
-        .ok()
+/// Keeps the focus when its control disappears. It goes to the button of the panel that was open, or
+/// to the headline of the introduction, or else to the prompt.
+#[hook]
+fn use_focus_in_workbench(root: &NodeRef, panel: Option<Panel>) {
+    let previous_panel = use_mut_ref(|| None).replace(panel);
+    let panel_button =
+        previous_panel.map(|panel| format!("[data-action={}]", <&str>::from(panel)).into());
+    let others = [
+        ".intro .headline .button",
+        "[data-interim-focus]",
+        ".prompt textarea",
+    ];
+    let successors = panel_button
+        .into_iter()
+        .chain(others.map(AttrValue::Static));
+    use_focus_successor(root.clone(), successors.collect());
 }

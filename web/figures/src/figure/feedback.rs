@@ -2,10 +2,11 @@
 //!
 //! A reader meets a figure at the bottom of the screen, and often taps before its feedback has
 //! scrolled into view. Scrolling the page would move the control from under the finger. So the
-//! feedback is drawn above the figure instead, over text that has been read, until the next scroll.
+//! feedback is drawn above the figure instead, over text that has been read, until the next scroll or
+//! key. A key could move the focus to a control below it.
 
 use super::motion::matches_media;
-use gloo::events::EventListener;
+use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::window;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -23,10 +24,10 @@ pub(super) fn use_feedback_in_view(feedback: NodeRef, actions: usize) {
     });
 }
 
-/// Feedback that is drawn above its figure, until the page scrolls or this is dropped.
+/// Feedback that is drawn above its figure, until a scroll or a key, or until this is dropped.
 struct Raised {
     feedback: HtmlElement,
-    _on_scroll: EventListener,
+    _listeners: [EventListener; 2],
 }
 
 impl Raised {
@@ -47,13 +48,17 @@ impl Raised {
             feedback.style().set_property(name, &pixels).ok()?;
         }
         feedback.set_attribute(RAISED, "").ok()?;
-        let on_scroll = EventListener::once(&window(), "scroll", {
-            let feedback = feedback.clone();
-            move |_| lower(&feedback)
+        // The embed keeps its keys from bubbling to the window.
+        let listeners = ["scroll", "keydown"].map(|event| {
+            let (feedback, options) = (
+                feedback.clone(),
+                EventListenerOptions::run_in_capture_phase(),
+            );
+            EventListener::once_with_options(&window(), event, options, move |_| lower(&feedback))
         });
         Some(Raised {
             feedback,
-            _on_scroll: on_scroll,
+            _listeners: listeners,
         })
     }
 }

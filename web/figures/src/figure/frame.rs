@@ -11,8 +11,15 @@ use super::{FigureEvent, FigureProps, progress, use_change};
 use std::rc::Rc;
 use tsunagu_i18n::Tone;
 use tsunagu_ui::components::{Announcer, HintOrTakeaway, Toolbar, Tools, Verdict, VerdictProps};
-use tsunagu_ui::{unbroken, with_word_breaks};
+use tsunagu_ui::{unbroken, use_focus_successor, with_word_breaks};
 use yew::prelude::*;
+
+/// The controls that take the focus from one that has disappeared, in order of preference.
+const FOCUS_SUCCESSORS: [&str; 3] = [
+    ".button.suggested",
+    "[data-action=play]",
+    "[data-action=reset]",
+];
 
 /// Renders an interactive figure. `opening` is called once, for the state before the first click.
 pub(crate) fn frame<S: State>(
@@ -135,6 +142,10 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
     let announcement = announcement(&demo, &view, hint.as_deref(), lang);
     let (figure, feedback) = (use_node_ref(), use_node_ref());
     use_feedback_in_view(feedback.clone(), demo.actions);
+    use_focus_successor(
+        figure.clone(),
+        FOCUS_SUCCESSORS.map(AttrValue::Static).into(),
+    );
     let mut root = html! {
         <section
             class={classes!("figure-root", view.class)}

@@ -5,7 +5,6 @@ use tsunagu_lessons::node_failure::Guess;
 use tsunagu_lessons::node_failure::text::{self as messages, Label};
 use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_ui::visually_hidden;
-use web_sys::{FocusOptions, HtmlElement};
 use yew::prelude::*;
 
 /// Properties for [`Quiz`].
@@ -39,21 +38,8 @@ pub(super) fn Quiz(props: &QuizProps) -> Html {
     } else {
         (Shape::Cross, Label::Incorrect)
     };
-    let group = use_node_ref();
     let button = |guess: Guess| {
-        let group = group.clone();
-        let onclick = props.onguess.reform(move |_: MouseEvent| {
-            // The button is about to be removed, so its parent takes over the keyboard focus. If
-            // the click is replayed after loading, the reader may have moved on.
-            if let Some(group) = group.cast::<HtmlElement>()
-                && group.matches(":focus-within") == Ok(true)
-            {
-                let options = FocusOptions::new();
-                options.set_prevent_scroll(true);
-                let _ = group.focus_with_options(&options);
-            }
-            guess
-        });
+        let onclick = props.onguess.reform(move |_: MouseEvent| guess);
         let value = guess.minutes().map(|minutes| minutes.to_string());
         html! {
             <button
@@ -68,13 +54,7 @@ pub(super) fn Quiz(props: &QuizProps) -> Html {
         }
     };
     html! {
-        <div
-            ref={&group}
-            class="quiz"
-            role="group"
-            aria-label={Label::Guess.text(lang)}
-            tabindex="-1"
-        >
+        <div class="quiz" role="group" aria-label={Label::Guess.text(lang)}>
             if let Some(guess) = guess {
                 <p data-role="guess" data-correct={is_over.then(|| is_correct.to_string())}>
                     { messages::guessed(guess, lang) }

@@ -1,0 +1,42 @@
+//! Keeps the keyboard focus in a component whose controls come and go.
+
+use js_sys::wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+/// Matches a control that has the focus of a keyboard or a screen reader, and may remove itself. A
+/// mouse does not need the focus, and a text field is left out to keep typing fast.
+const FOCUSED_CONTROL: &str = ":focus-visible:not(textarea, [contenteditable])";
+
+/// Moves the focus on if this render removes or hides the focused control in `root`. The focus goes
+/// to the first of the `successors`, which are CSS selectors, that matches a visible element.
+///
+/// An element with `data-interim-focus` has the focus only until an earlier successor is there.
+#[hook]
+pub fn use_focus_successor(root: NodeRef, successors: Vec<AttrValue>) {
+    // Yew has yet to apply this render to the DOM.
+    let focused = find(&root, FOCUSED_CONTROL);
+    use_effect(move || {
+        if focused.is_some_and(|control| needs_successor(&root, &control)) {
+            let mut candidates = successors.iter().filter_map(|it| find(&root, it));
+            if let Some(successor) = candidates.find(is_visible) {
+                let _ = successor.focus();
+            }
+        }
+    });
+}
+
+/// Returns whether a control that had the focus cannot keep it, and has not passed it on.
+fn needs_successor(root: &NodeRef, control: &HtmlElement) -> bool {
+    let has_passed_it_on = find(root, ":focus").is_some_and(|focused| focused != *control);
+    !has_passed_it_on && (control.has_attribute("data-interim-focus") || !is_visible(control))
+}
+
+fn find(root: &NodeRef, selector: &str) -> Option<HtmlElement> {
+    let found = root.cast::<Element>()?.query_selector(selector).ok()??;
+    Some(found.unchecked_into())
+}
+
+fn is_visible(element: &HtmlElement) -> bool {
+    element.offset_parent().is_some()
+}
