@@ -91,16 +91,16 @@ await page.evaluate(() => {
     new Promise(resolve => {
       const start = performance.now();
       new MutationObserver((_, observer) => {
-        if ('busy' in root.dataset || root.querySelector('.output').lastElementChild === last)
+        if ('busy' in root.dataset || root.querySelector('.entries').lastElementChild === last)
           return;
         observer.disconnect();
         root.getBoundingClientRect();
         resolve({
           time: performance.now() - start,
-          line: root.querySelector('.output > :last-child[data-status="success"] b')?.textContent,
+          line: root.querySelector('.entries > :last-child[data-status="success"] b')?.textContent,
         });
       }).observe(root, { attributes: true, childList: true, subtree: true });
-      const last = root.querySelector('.output').lastElementChild;
+      const last = root.querySelector('.entries').lastElementChild;
     });
   addEventListener('keydown', () => (window.result = answered()), { capture: true });
 });

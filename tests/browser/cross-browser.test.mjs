@@ -19,7 +19,7 @@ import {
 import { demo, host, mounts } from './setup.mjs';
 import { Key, test } from './webdriver.mjs';
 
-const LAST_OUTPUT = `${SETTLED} .output > :last-child > pre`;
+const LAST_OUTPUT = `${SETTLED} .entries > :last-child > pre`;
 
 /** Waits until the playground is live, and checks that it has opened `title` without a notice. */
 async function expectChallenge(tab, title) {

@@ -201,7 +201,10 @@ test(
   { ...at('maintenance'), ...phone },
   async ({ page }) => {
     await page.getByRole('button', { name: 'Power off hv-4' }).tap();
-    const reason = await page.getByText('The database has stopped.').elementHandle();
+    const reason = await page
+      .locator('.task')
+      .getByText('The database has stopped.')
+      .elementHandle();
     await page.waitForFunction(reason => {
       const { x, y } = reason.getClientRects()[0];
       return document.elementFromPoint(x + 4, y + 4) === reason;

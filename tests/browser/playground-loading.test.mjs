@@ -30,7 +30,7 @@ for (const [name, intro, deadNode] of [
       assert.equal(await page.locator('.queued').innerText(), 'Delete the pod');
       assert.equal(await loadingLabel(page.locator('.prerendered')), 'Loading…');
       release();
-      await page.getByText('Data was lost').waitFor();
+      await page.locator('.headline').getByText('Data was lost').waitFor();
       await page.waitForTimeout(500);
       assert.equal(await outcome(page), 'lost');
       assert.equal(await page.locator('[data-status]', { hasText: 'kubectl delete' }).count(), 1);
@@ -50,7 +50,7 @@ for (const [name, intro, deadNode] of [
     laptop,
     async ({ page }) => {
       const release = await openSlowly(page, deadNode, ENGINE);
-      await page.getByText('node-a died ten minutes ago').waitFor();
+      await page.locator('.task').getByText('node-a died ten minutes ago').waitFor();
       await page.locator('.pod', { hasText: 'Terminating' }).waitFor();
       await prompt(page).click();
       await page.keyboard.type('echo eary');
@@ -75,7 +75,7 @@ for (const [name, intro, deadNode] of [
     await page.goto(site().url + deadNode);
     await page.waitForFunction(() => 'release' in window);
     await page.waitForTimeout(3_000);
-    assert.ok(await page.getByText('node-a died ten minutes ago').isVisible());
+    assert.ok(await page.locator('.task').getByText('node-a died ten minutes ago').isVisible());
     assert.ok(await page.locator('.pod').isVisible());
     await page.evaluate('window.release()');
     await ready(page);

@@ -1,7 +1,7 @@
 // The playground plays the steps of a change, with motion on, and lets the reader hold each one.
 import assert from 'node:assert/strict';
 import { assertAccessible } from './accessibility.mjs';
-import { test } from './harness.mjs';
+import { ready, test } from './harness.mjs';
 import {
   TAINT,
   at,
@@ -114,7 +114,10 @@ for (const [name, line, before, after] of [
 
 /** Runs a command, and stops the clock so that its first frame does not end by itself. */
 async function startPaused(page, line) {
+  // The fake clock could not cancel a timer that the page has started before.
   await page.clock.install();
+  await page.reload();
+  await ready(page);
   await prompt(page).fill(line);
   await settled(page);
   await page.clock.pauseAt(Date.now() + 60_000);

@@ -58,6 +58,20 @@ test(
 );
 
 test(
+  'a long answer of why is shown from its start',
+  { ...laptop, url: `${url}#partitioned-node`, viewport: { width: 800, height: 650 } },
+  async ({ page }) => {
+    await type(page, 'kubectl why');
+    await page.locator('.answer li button').first().waitFor();
+    const [output, entry] = await Promise.all(
+      ['.output', '.entries > :last-child'].map(part => page.locator(part).boundingBox()),
+    );
+    assert.ok(entry.height > output.height, 'the answer does not fit');
+    assert.ok(Math.abs(entry.y - output.y) < 2, `it starts ${entry.y - output.y} px from the top`);
+  },
+);
+
+test(
   'a restart skips the steps of why that it replaces',
   { ...laptop, url: `${url}#partitioned-node` },
   async ({ page }) => {

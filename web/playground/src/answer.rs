@@ -50,7 +50,7 @@ pub(crate) fn Answer(props: &AnswerProps) -> Html {
     use_effect_with((blocks.is_ok(), root.clone()), |(_, root)| {
         let entry = root.cast::<Element>().and_then(|it| it.parent_element());
         if let Some(entry) = entry.filter(|it| it.next_element_sibling().is_none())
-            && let Some(log) = entry.parent_element()
+            && let Ok(Some(log)) = entry.closest(".output")
         {
             log.set_scroll_top(entry.unchecked_into::<HtmlElement>().offset_top());
         }

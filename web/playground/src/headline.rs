@@ -11,8 +11,8 @@ use yew::prelude::*;
 
 /// What the headline says.
 pub(crate) struct Message<'a> {
-    title: &'a str,
-    detail: &'a str,
+    pub(crate) title: &'a str,
+    pub(crate) detail: &'a str,
     /// The label and the action of what to do next.
     pub(crate) button: Option<(&'static str, Action)>,
 }

@@ -89,7 +89,7 @@ fn next_command(state: &State) -> Option<&str> {
 }
 
 /// Says where Tab leads from the empty prompt, if that is the way on.
-fn placeholder(state: &State) -> Option<String> {
+pub(crate) fn placeholder(state: &State) -> Option<String> {
     let button = || Some(headline::message(state)?.button?.0);
     let next = next_command(state).or_else(button)?;
     Some(fill(state.text(Text::TabLeadsTo), &[("next", next)]))

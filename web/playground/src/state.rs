@@ -3,6 +3,7 @@
 //! [`State::update`] is the reducer. It reads only from a [`Browser`], and returns what is to be
 //! done as [`Effect`]s, so its tests need no page.
 
+mod announcement;
 mod opening;
 mod playback;
 mod queue;
@@ -20,6 +21,7 @@ use crate::work::{PREVIEW, Target, Work};
 use queue::{Queue, TIMEOUT};
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use tsunagu_protocol::picture::Frame;
 use tsunagu_protocol::{
     Change, Draft, FILE_BYTES, INTRO, Input, Listing, Progress, Request, Shared, Task, View,
     challenge_file,
@@ -72,6 +74,10 @@ pub(crate) struct Screen {
     pub(crate) offers: Rc<[String]>,
     /// The field that is to take the keyboard focus, until it has.
     pub(crate) focus: Option<Field>,
+    /// Whether the reader has asked for this challenge, unlike one that loads with an embed's host.
+    is_requested: bool,
+    /// The frames of the reader's last change, which may be none, or `None` before the first.
+    last_frames: Option<Rc<[Frame]>>,
 }
 
 #[derive(Clone)]

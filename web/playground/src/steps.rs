@@ -83,11 +83,11 @@ pub(crate) fn Steps(props: &StepsProps) -> Html {
         <div class="steps" {onkeydown}>
             if let Some(dispatch) = &props.dispatch {
                 <div class="current">
-                    <p aria-live="polite">{ current_caption(props) }</p>
+                    <p>{ current_caption(props) }</p>
                     { controls(props, dispatch) }
                 </div>
             }
-            <ol aria-label={Text::Steps.text(props.lang)} aria-live="polite" ref={list}>
+            <ol aria-label={Text::Steps.text(props.lang)} ref={list}>
                 { for (0..playback.frames.len()).map(|index| step(props, index)) }
             </ol>
         </div>
@@ -98,9 +98,8 @@ pub(crate) fn Steps(props: &StepsProps) -> Html {
 fn current_caption(props: &StepsProps) -> Html {
     let (playback, lang) = (&props.playback, props.lang);
     if let Some(frame) = playback.frame() {
-        // While the steps play, a screen reader hears them from the list.
         html! {
-            <strong aria-hidden={playback.is_playing().then_some("true")}>
+            <strong>
                 if playback.shows_past() { <small>{ Text::Earlier.text(lang) }</small> }
                 { unbroken(&frame.caption) }
             </strong>

@@ -105,9 +105,9 @@ pub(crate) fn Transcript(props: &TranscriptProps) -> Html {
                 .iter()
                 .any(|it| output.contains(it));
         html! {
-            <div key={*index} data-status={status.to_string()}>
+            <div key={*index} role="group" data-status={status.to_string()}>
                 <b>{ echo }</b>
-                <pre class={wraps.then_some("wraps")}>
+                <pre role="none" class={wraps.then_some("wraps")}>
                     { output.clone() }
                     if !wraps { <span class="more" aria-hidden="true" onclick={scroll_right} /> }
                 </pre>
@@ -120,11 +120,13 @@ pub(crate) fn Transcript(props: &TranscriptProps) -> Html {
             </div>
         }
     };
-    entries
-        .iter()
-        .filter(|it| it.index >= props.start)
-        .map(view)
-        .collect()
+    // Orca 48 can miss a change in a log, but not in a plain live region. It reads an output twice
+    // unless each entry is one group, with no other element of a role inside.
+    html! {
+        <div class="entries" aria-live="polite">
+            { for entries.iter().filter(|it| it.index >= props.start).map(view) }
+        </div>
+    }
 }
 
 /// Scrolls the output around the target of a click to the right, by most of its width.

@@ -49,6 +49,7 @@ pub(crate) fn Workbench(pane: &PaneProps) -> Html {
             >
                 <div class="notices" role="alert">{ notices(pane) }</div>
                 { body }
+                <Announcer text={state.announcement()} />
             </div>
         </div>
     }

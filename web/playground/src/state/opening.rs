@@ -49,11 +49,12 @@ impl State {
             course: self.task.course.clone(),
             ..Task::default()
         });
-        (self.is_open, self.view, self.steps, self.files) = Default::default();
         self.screen = Screen {
             file: self.is_preview().then(|| SOURCE.into()),
+            is_requested: self.props.is_page || self.is_open,
             ..Screen::default()
         };
+        (self.is_open, self.view, self.steps, self.files) = Default::default();
         if self.props.is_page {
             // The control with which the reader has chosen it is gone.
             self.focus_with_mouse(Field::Prompt, cx);

@@ -170,6 +170,7 @@ impl State {
 
     /// Takes the reply to a change. `input` is that of the change, if the reader has given one.
     fn changed(&mut self, input: Option<Input>, update: Update, cx: &mut Context<'_>) {
+        self.screen.last_frames = Some(update.frames.clone());
         self.end_playback();
         let (before, files) = (self.view.clone(), self.files.clone());
         let (is_change, frames) = (update.is_change, update.frames.clone());

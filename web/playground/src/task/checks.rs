@@ -11,9 +11,9 @@ pub(super) fn checks(pane: &PaneProps) -> Html {
     let task = &pane.state.task;
     html! {
         if task.is_guided {
-            <div class="step" aria-live="polite">{ current_step(pane) }</div>
+            <div class="step">{ current_step(pane) }</div>
         } else if !task.checks.is_empty() {
-            <ul class="checks" aria-live="polite">{ for (0..task.checks.len()).map(|index| check(pane, index)) }</ul>
+            <ul class="checks">{ for (0..task.checks.len()).map(|index| check(pane, index)) }</ul>
         }
     }
 }
