@@ -353,7 +353,7 @@ addEventListener('tsunagu:panic', ({ detail }) => {
 // A page may include this script more than once.
 if (!customElements.get('tsunagu-demo')) {
   // `base.css` measures the browser's font size with this. A shadow root's CSS cannot register it.
-  CSS.registerProperty({
+  CSS.registerProperty?.({
     name: '--tsunagu-browser-font-size',
     syntax: '<length>',
     inherits: true,

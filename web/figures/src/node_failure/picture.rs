@@ -170,7 +170,7 @@ fn two_writers(trace: &OutageTrace, now: Millis, lang: Lang) -> Option<Html> {
     let old = spans(node_a).next().filter(|span| span.state)?;
     let from = minutes(spans(node_b).find(|span| span.state)?.from);
     let to = Some(minutes(old.to.unwrap_or(now).min(now))).filter(|&to| to > from)?;
-    let (anchor, offset) = label_beside(to, 0.67);
+    let (anchor, offset) = label_beside(to, 0.7);
     Some(html! {
         <g class="two-writers">
             <rect
@@ -196,7 +196,7 @@ fn fix_marker(outage: Outage, lang: Lang) -> Html {
         Fix::Wait => BAR_TOPS[1] + BAR_HEIGHT,
         _ => BAR_TOPS[0] - 4.0,
     };
-    let (anchor, offset) = label_beside(minute, 1.67);
+    let (anchor, offset) = label_beside(minute, 1.7);
     html! {
         <g class="marker">
             <line x1={x.clone()} x2={x.clone()} y1={vertical(top)} y2={vertical(126.0)} />
@@ -236,9 +236,9 @@ fn playhead(trace: &OutageTrace, now: Millis) -> Html {
 /// right of a late one.
 fn label_beside(minute: f64, gap: f64) -> (&'static str, String) {
     if minute < MINUTES_AFTER / 2.0 {
-        ("start", format!("{gap:.2}em"))
+        ("start", format!("{gap}em"))
     } else {
-        ("end", format!("-{gap:.2}em"))
+        ("end", format!("-{gap}em"))
     }
 }
 

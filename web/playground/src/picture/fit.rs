@@ -11,7 +11,8 @@ use web_sys::{Element, HtmlElement, ResizeObserver};
 use yew::prelude::*;
 
 /// The sizes to choose from. They are few, so that a small change does not move everything. At 1,
-/// the smallest text has 11 px by default. Below the last one it would be illegible, so the drawing scrolls.
+/// the smallest text has 11 px by default. Below the last one it would be illegible, so the
+/// drawing scrolls.
 const SCALES: [f64; 13] = [
     3.2, 2.6, 2.1, 1.75, 1.55, 1.4, 1.25, 1.12, 1.0, 0.92, 0.85, 0.78, 0.7,
 ];
