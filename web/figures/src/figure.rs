@@ -25,7 +25,7 @@ pub(crate) use clock::Clock;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use demo::Demo;
 pub(crate) use drag::NewPod;
-pub(crate) use frame::{failure_view, frame, screen, verdict_view};
+pub(crate) use frame::{failure_props, frame, screen, verdict_props};
 pub(crate) use hint::Hint;
 pub(crate) use settings::{SettingChoices, SettingOption};
 #[cfg(test)]

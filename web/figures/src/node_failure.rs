@@ -9,7 +9,7 @@ mod quiz;
 mod settings;
 pub mod unreachable;
 
-use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_view};
+use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_props};
 use fixes::Fixes;
 use picture::Picture;
 use quiz::Quiz;
@@ -266,7 +266,7 @@ impl State for NodeFailure {
                     }
                 </>
             },
-            verdicts: vec![verdict_view(verdict, is_over && self.outcome() != "ok")],
+            verdicts: vec![verdict_props(verdict, is_over && self.outcome() != "ok")],
             takeaway: takeaway.text(lang),
             evidence: messages::command(outage.fix, &simulation.old_pod, lang)
                 .filter(|_| elapsed >= outage.fix_delay),

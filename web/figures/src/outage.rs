@@ -9,7 +9,7 @@ pub mod request_path;
 pub mod runbook;
 
 use crate::figure::motion::{Cue, Direction, Token, with_feedback_last};
-use crate::figure::{Clock, Context, Figure, Hint, State, View, failure_view, figure};
+use crate::figure::{Clock, Context, Figure, Hint, State, View, failure_props, figure};
 use std::sync::LazyLock;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::inquiry::{CAUSE, Click, Inquiry, SLUG, Shop};
@@ -95,7 +95,7 @@ impl State for Inquiry {
                     }
                 </>
             },
-            verdicts: vec![failure_view(messages::verdict(self.last(), context.lang))],
+            verdicts: vec![failure_props(messages::verdict(self.last(), context.lang))],
             takeaway: Label::Takeaway.text(context.lang),
             ..View::default()
         }

@@ -3,7 +3,7 @@
 mod manifests;
 mod volumes;
 
-use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_view};
+use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_props};
 use crate::storage::Orders;
 use manifests::Manifests;
 use tsunagu_i18n::template::fill;
@@ -228,7 +228,7 @@ impl State for PvBinding {
                     }
                 </div>
             },
-            verdicts: vec![verdict_view(verdict, is_failure)],
+            verdicts: vec![verdict_props(verdict, is_failure)],
             takeaway: takeaway.text(lang),
             ..View::default()
         }

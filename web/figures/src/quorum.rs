@@ -15,7 +15,7 @@ mod votes;
 pub use diagram::ClickTarget;
 pub use failures::FailurePicture;
 
-use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_view};
+use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_props};
 use crate::terminal::prompted;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -276,7 +276,7 @@ impl State for Quorum {
                     />
                 </>
             },
-            verdicts: vec![verdict_view(self.verdict(lang), is_failure)],
+            verdicts: vec![verdict_props(self.verdict(lang), is_failure)],
             evidence: failed_write(world, true).as_ref().map(prompted),
             takeaway: Label::Takeaway.text(lang),
             ..View::default()

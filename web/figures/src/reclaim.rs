@@ -6,7 +6,7 @@ mod picture;
 pub(crate) use picture::orders;
 
 use crate::figure::motion::{Cue, with_feedback_last};
-use crate::figure::{Clock, Context, Figure, Hint, State, View, failure_view, figure};
+use crate::figure::{Clock, Context, Figure, Hint, State, View, failure_props, figure};
 use picture::Picture;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
@@ -199,7 +199,7 @@ impl State for Reclaim {
         View {
             class: "reclaim".into(),
             body: Picture { world, context }.render(),
-            verdicts: vec![failure_view(messages::verdict(
+            verdicts: vec![failure_props(messages::verdict(
                 world,
                 self.clicks.last().copied(),
                 lang,

@@ -8,7 +8,7 @@ pub(crate) use picture::orders;
 
 use crate::figure::motion::Cue;
 use crate::figure::{
-    Clock, Context, Figure, FigureProps, Hint, State, View, figure, frame, verdict_view,
+    Clock, Context, Figure, FigureProps, Hint, State, View, figure, frame, verdict_props,
 };
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
@@ -244,7 +244,7 @@ impl State for Rollout {
                     { setup_choice(self.choices.scenario.setup, context) }
                 </>
             },
-            verdicts: vec![verdict_view(verdict, frame.is_deadlocked)],
+            verdicts: vec![verdict_props(verdict, frame.is_deadlocked)],
             evidence: self.evidence(),
             takeaway: Label::Takeaway.text(lang),
             ..View::default()

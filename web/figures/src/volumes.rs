@@ -12,7 +12,7 @@ mod tests;
 pub(crate) use picture::orders;
 
 use crate::figure::motion::{Cue, with_feedback_last};
-use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_view};
+use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_props};
 use picture::Picture;
 use settings::SettingsPanel;
 use tsunagu_i18n::Lang;
@@ -20,8 +20,7 @@ use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::volumes::text::{self as messages, Discovery, Title};
 use tsunagu_lessons::volumes::{Scene, Session, Setting, UserAction};
 use tsunagu_model::names::Name;
-use tsunagu_ui::components::Tools;
-use tsunagu_ui::components::VerdictProps;
+use tsunagu_ui::components::{Tools, VerdictProps};
 use yew::prelude::*;
 
 macro_rules! scene {
@@ -158,7 +157,7 @@ impl State for Session {
 /// Returns the result of the last click in each cluster.
 fn verdicts(session: &Session, lang: Lang) -> Vec<VerdictProps> {
     let verdicts = session.clusters().iter().map(|cluster| {
-        verdict_view(
+        verdict_props(
             messages::verdict(cluster, lang),
             cluster.rejection().is_some(),
         )

@@ -202,7 +202,7 @@ pub(crate) fn screen(text: &str) -> Html {
 
 /// Prepares a verdict for display. If `rejected` is true, it is styled as a failure regardless of its
 /// tone.
-pub(crate) fn verdict_view(verdict: tsunagu_lessons::Verdict, rejected: bool) -> VerdictProps {
+pub(crate) fn verdict_props(verdict: tsunagu_lessons::Verdict, rejected: bool) -> VerdictProps {
     VerdictProps {
         rejected,
         tone: verdict.tone,
@@ -212,7 +212,7 @@ pub(crate) fn verdict_view(verdict: tsunagu_lessons::Verdict, rejected: bool) ->
 }
 
 /// Prepares a verdict for display, as a failure if its tone is [`Tone::Danger`].
-pub(crate) fn failure_view(verdict: tsunagu_lessons::Verdict) -> VerdictProps {
+pub(crate) fn failure_props(verdict: tsunagu_lessons::Verdict) -> VerdictProps {
     let is_failure = verdict.tone == Tone::Danger;
-    verdict_view(verdict, is_failure)
+    verdict_props(verdict, is_failure)
 }

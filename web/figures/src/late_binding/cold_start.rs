@@ -2,7 +2,7 @@
 
 use super::platforms::{self, Platforms};
 use crate::figure::motion::Cue;
-use crate::figure::{Clock, Context, Figure, Hint, State, View, failure_view, figure};
+use crate::figure::{Clock, Context, Figure, Hint, State, View, failure_props, figure};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::late_binding::cold_start::{Comparison, MAX_USERS, SLUG};
@@ -132,7 +132,7 @@ impl State for Rc<Comparison> {
                     </div>
                 </>
             },
-            verdicts: vec![failure_view(messages::verdict(self, now, lang))],
+            verdicts: vec![failure_props(messages::verdict(self, now, lang))],
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

@@ -2,7 +2,7 @@
 //! that results from it.
 
 use crate::figure::motion::Cue;
-use crate::figure::{Clock, Context, Hint, State, View, failure_view};
+use crate::figure::{Clock, Context, Hint, State, View, failure_props};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::Verdict;
 use tsunagu_lessons::late_binding::Scenario;
@@ -137,7 +137,7 @@ impl<S: Drawn> State for Session<S> {
         View {
             class: classes!("sandbox-figure", S::SLUG),
             body: self.scenario.picture(&self.scene, context),
-            verdicts: vec![failure_view(self.scenario.verdict(context.lang))],
+            verdicts: vec![failure_props(self.scenario.verdict(context.lang))],
             evidence: self.scenario.evidence(&self.scene),
             takeaway: (self.scene.takeaway)(context.lang),
             ..View::default()

@@ -3,7 +3,7 @@
 
 use crate::figure::clock::Clock;
 use crate::figure::motion::Cue;
-use crate::figure::{Context, Figure, Hint, State, View, failure_view, figure, screen};
+use crate::figure::{Context, Figure, Hint, State, View, failure_props, figure, screen};
 use crate::storage::{Column, Line, Orders, Script};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
@@ -121,7 +121,7 @@ impl State for Unreachable {
         View {
             class: "unreachable".into(),
             body: html! { <div class="clusters">{ for clusters }</div> },
-            verdicts: vec![failure_view(unreachable::verdict(
+            verdicts: vec![failure_props(unreachable::verdict(
                 self.last(),
                 in_progress,
                 lang,

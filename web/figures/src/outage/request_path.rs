@@ -3,7 +3,7 @@
 
 use super::drawing::{self, Drawing};
 use crate::figure::motion::Cue;
-use crate::figure::{Clock, Context, Figure, Hint, State, View, failure_view, figure};
+use crate::figure::{Clock, Context, Figure, Hint, State, View, failure_props, figure};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::request_path::{Click, Run, SLUG, TICK};
@@ -102,7 +102,7 @@ impl State for Rc<Run> {
             class: "request-path".into(),
             data: vec![("data-writer", Some(drawing::ORDERS.attribute().into()))],
             body: drawing.render(),
-            verdicts: vec![failure_view(messages::verdict(&tick.status, lang))],
+            verdicts: vec![failure_props(messages::verdict(&tick.status, lang))],
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

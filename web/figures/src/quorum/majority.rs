@@ -1,7 +1,7 @@
 //! The `majority` figure: one thing fails at a time, and `kubectl apply` works or does not.
 
 use super::{ClickTarget, FailurePicture, failed_write};
-use crate::figure::{Context, Figure, Hint, State, View, failure_view, figure, screen};
+use crate::figure::{Context, Figure, Hint, State, View, failure_props, figure, screen};
 use crate::terminal::prompted;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
@@ -84,7 +84,7 @@ impl State for SingleFailure {
                     { screen(error.as_deref().unwrap_or(APPLIED)) }
                 </>
             },
-            verdicts: vec![failure_view(messages::verdict(&world, lang))],
+            verdicts: vec![failure_props(messages::verdict(&world, lang))],
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

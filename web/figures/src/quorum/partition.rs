@@ -6,7 +6,7 @@ use super::diagram::{ClickTarget, Group, MemberSlot};
 use super::picture::{Badge, DomainSwitch, Picture, domain_name, member_name};
 use crate::figure::motion::{Cue, with_feedback_last};
 use crate::figure::{
-    Action, Clock, Context, Figure, Hint, Playback, State, View, figure, verdict_view,
+    Action, Clock, Context, Figure, Hint, Playback, State, View, figure, verdict_props,
 };
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
@@ -161,7 +161,7 @@ impl State for Vpn {
                     { parts.steps() }
                 </>
             },
-            verdicts: vec![verdict_view(
+            verdicts: vec![verdict_props(
                 messages::verdict(state, lang),
                 self.outcome() != "ok",
             )],

@@ -3,7 +3,7 @@
 use super::diagram::Group;
 use super::picture::{Badge, Picture, domain_name, member_name};
 use super::votes::VoteBar;
-use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_view};
+use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_props};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
@@ -156,7 +156,7 @@ impl State for Placement {
                     <VoteBar {lang} {votes} label={Some(votes_label)} />
                 </>
             },
-            verdicts: vec![verdict_view(messages::verdict(layout, lang), false)],
+            verdicts: vec![verdict_props(messages::verdict(layout, lang), false)],
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }

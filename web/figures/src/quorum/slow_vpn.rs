@@ -3,7 +3,7 @@
 use super::diagram::{ClickTarget, Group, MemberSlot};
 use super::picture::{Badge, Picture, domain_name, member_name, route};
 use crate::figure::motion::{Cue, Direction, Token};
-use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_view};
+use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_props};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
@@ -185,7 +185,7 @@ impl State for SlowVpn {
                     </div>
                 </>
             },
-            verdicts: vec![verdict_view(
+            verdicts: vec![verdict_props(
                 self.verdict(stage, lang),
                 stage == Stage::Result && self.outcome() != "ok",
             )],

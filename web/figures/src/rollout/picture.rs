@@ -9,7 +9,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_lessons::rollout::text::Label;
 use tsunagu_lessons::rollout::{Frame, Health, PodStatus, PodView, Run, Target};
 use tsunagu_ui::components::{Button, FileDisk, Icon, Shape};
-use tsunagu_ui::with_word_breaks;
+use tsunagu_ui::{visually_hidden, with_word_breaks};
 use yew::prelude::*;
 
 /// Renders the current frame.
@@ -165,7 +165,7 @@ fn status_shape(status: PodStatus) -> Shape {
 fn wait_arrow(direction: &'static str, waiter: Label, condition: Label, lang: Lang) -> Html {
     html! {
         <p class={classes!("wait", direction)}>
-            <span class="visually-hidden">{ waiter.text(lang) }{ ": " }</span>
+            { visually_hidden(&format!("{}:", waiter.text(lang))) }
             <strong>{ condition.text(lang) }</strong>
         </p>
     }
