@@ -34,7 +34,13 @@ for (const [place, url] of Object.entries({
     const root = page.locator('[data-figure="volumes"]');
     const heard = await recordAnnouncements(root);
     assert.equal(await root.locator(REGION).textContent(), '', 'nothing is said on loading');
-    for (const action of ['attach node-a', 'mount node-a', 'attach node-b', 'attach node-b']) {
+    for (const action of [
+      'undo',
+      'attach node-a',
+      'mount node-a',
+      'attach node-b',
+      'attach node-b',
+    ]) {
       await runActions(figure, action);
       await announcement(root);
     }
@@ -43,6 +49,7 @@ for (const [place, url] of Object.entries({
       'ReadWriteOnce allows only one node, since two could corrupt the data. ' +
       'Add a second pod on node-a with “Mount”.';
     assert.deepEqual(await heard(), [
+      'There is nothing to undo.',
       'pv-1 is attached to node-a. No pod sees it until it is mounted. ' +
         '“Mount” on node-a takes it the rest of the way.',
       'web-1 on node-a uses pv-1. The pod has written an order to the file. ' +
@@ -86,7 +93,7 @@ test(
 /** What the accessibility tree of a figure has after the clicks on that many suggested controls. */
 const descriptions = [
   ['majority', 0, /switch "switch-a used by m1 and m2"[^]+switch "host-3 used by m3"/],
-  ['majority', 2, /listitem: cut off\s+- listitem: down 2 needed\s+- listitem: down/],
+  ['majority', 2, /that counts\s+- listitem: one lost vote 2 needed\s+- listitem: one lost vote/],
   ['quorum', 0, /switch "vpn links site-a and site-b"/],
   ['placement', 0, /group "host-3":[^]+button "m3"[^]+group "host-4"/],
   ['moving', 0, /attached to node-a not attached to node-b/],
@@ -144,7 +151,7 @@ test(
     ),
   },
   async ({ page }) => {
-    // An announcement would have come after a quarter of this time.
+    // This is four times the `DELAY` in announcer.rs.
     await page.waitForTimeout(1000);
     assert.equal(await page.locator(REGION).textContent(), '');
   },

@@ -9,6 +9,8 @@ texts! {
         Reset: "リセット", "Reset";
         Undo: "元に戻す", "Undo";
         Redo: "やり直す", "Redo";
+        NothingToUndo: "元に戻せる操作はない。", "There is nothing to undo.";
+        NothingToRedo: "やり直せる操作はない。", "There is nothing to redo.";
         Copy: "コピー", "Copy";
         CopyLink: "リンクをコピー", "Copy link";
         Copied: "コピー済み", "Copied";

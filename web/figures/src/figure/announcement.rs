@@ -16,6 +16,9 @@ pub(super) fn announcement<S: State>(
     hint: Option<&str>,
     lang: Lang,
 ) -> String {
+    if let Some(reason) = demo.no_effect {
+        return reason.text(lang).into();
+    }
     let mut sentences: Vec<&str> = Vec::new();
     for verdict in &view.verdicts {
         sentences.push(&verdict.summary);

@@ -7,6 +7,7 @@ use super::state::{Action, Playback, State, Tool};
 use std::mem::discriminant;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
+use tsunagu_ui::Label;
 use yew::prelude::*;
 
 /// The state of a figure, its history as permalink codes, and what the reader has discovered.
@@ -30,6 +31,8 @@ pub(crate) struct Demo<S: State> {
     pub(super) run: usize,
     /// How often the reader has used a control, other than those of the clock.
     pub(super) actions: usize,
+    /// Why the last action has done nothing, if it was an Undo or a Redo without a step to go to.
+    pub(super) no_effect: Option<Label>,
     /// The last step, if it was a click.
     last_click: Option<S::Click>,
     /// Whether `last_click` is part of the last undo step, so that the next click may continue it.
@@ -64,6 +67,7 @@ impl<S: State> Demo<S> {
             is_result_pending: false,
             run: 0,
             actions: 0,
+            no_effect: None,
             last_click: None,
             is_step_open: false,
             opening: Rc::new(opening),
@@ -183,6 +187,13 @@ impl<S: State> Demo<S> {
         Some(())
     }
 
+    /// Counts an action that changes nothing, so that a screen reader still answers it.
+    fn without_effect(mut self, reason: Label) -> Rc<Self> {
+        self.no_effect = Some(reason);
+        self.actions += 1;
+        Rc::new(self)
+    }
+
     fn restore(&mut self, code: &str) {
         // This is the figure's own code, which may be longer than a link is allowed to be.
         let body = code.split('.').nth(2).unwrap_or_default();
@@ -197,6 +208,7 @@ impl<S: State> Reducible for Demo<S> {
 
     fn reduce(self: Rc<Self>, action: Self::Action) -> Rc<Self> {
         let mut demo = Demo::clone(&self);
+        demo.no_effect = None;
         let (mut is_new_step, mut last_click) = (false, None);
         match action {
             Action::Playback(playback) => {
@@ -211,14 +223,14 @@ impl<S: State> Reducible for Demo<S> {
             }
             Action::Tool(Tool::Undo) => {
                 let Some(code) = demo.past.pop() else {
-                    return self;
+                    return demo.without_effect(Label::NothingToUndo);
                 };
                 demo.future.push(self.code.clone());
                 demo.restore(&code);
             }
             Action::Tool(Tool::Redo) => {
                 let Some(code) = demo.future.pop() else {
-                    return self;
+                    return demo.without_effect(Label::NothingToRedo);
                 };
                 demo.past.push(self.code.clone());
                 demo.restore(&code);

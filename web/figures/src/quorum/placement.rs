@@ -288,7 +288,8 @@ impl Parts<'_> {
                 key={self.selected.index()}
                 type="button"
                 class={classes!("voter", "destination", self.suggested(click))}
-                aria-label={messages::move_label(&name, host.name(), self.lang)}
+                // A hint calls this button by its visible label.
+                aria-label={format!("+ {}", messages::move_label(&name, host.name(), self.lang))}
                 data-action="move"
                 onclick={self.dispatch.reform(move |_: MouseEvent| click)}
             >

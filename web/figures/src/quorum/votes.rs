@@ -30,7 +30,7 @@ pub(super) fn VoteBar(VoteBarProps { lang, votes, label }: &VoteBarProps) -> Htm
         } else if index < connected + partitioned {
             ("partitioned", Some(Shape::Question), Label::VoteCutOff)
         } else {
-            ("gone", None, Label::Down)
+            ("gone", None, Label::VoteLost)
         };
         let needed = (index + 1 == votes.needed).then(|| messages::quorum_label(*votes, *lang));
         html! {

@@ -8,6 +8,10 @@ use yew::prelude::*;
 /// control is then spoken first, and a quick series of actions gets one answer.
 const DELAY: u32 = 250;
 
+/// How long a text stays in the region, in milliseconds. A screen reader has taken it by then, and
+/// someone who reads the page line by line would meet it a second time.
+const LIFETIME: u32 = 7000;
+
 /// Properties for [`Announcer`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct AnnouncerProps {
@@ -30,16 +34,19 @@ pub fn Announcer(props: &AnnouncerProps) -> Html {
         let region = region.clone();
         move |props| {
             let region = region.get().filter(|_| !is_first_render.replace(false));
-            let timer = region.map(|region| announce(region, props.text.clone()));
-            move || drop(timer)
+            let timers = region.map(|region| announce(region, props.text.clone()));
+            move || drop(timers)
         }
     });
     html! { <div class="visually-hidden" data-role="announcement" aria-live="polite" ref={region} /> }
 }
 
-/// Fills a live region after the [`DELAY`], unless the timer is dropped first.
-fn announce(region: Node, text: AttrValue) -> Timeout {
+/// Fills a live region after the [`DELAY`], and empties it later, unless the timers are dropped.
+fn announce(region: Node, text: AttrValue) -> [Timeout; 2] {
     // A browser reports only the difference between the old text and the new one.
     region.set_text_content(None);
-    Timeout::new(DELAY, move || region.set_text_content(Some(&text)))
+    [(DELAY, Some(text)), (DELAY + LIFETIME, None)].map(|(delay, text)| {
+        let region = region.clone();
+        Timeout::new(delay, move || region.set_text_content(text.as_deref()))
+    })
 }

@@ -22,8 +22,9 @@ texts! {
         Learner: "ラーナー", "learner";
         Unstarted: "未起動", "unstarted";
         Votes: "票", "Votes";
-        VoteCounts: "有効", "counts";
-        VoteCutOff: "分断", "cut off";
+        VoteCounts: "有効な 1 票", "one vote that counts";
+        VoteCutOff: "分断された 1 票", "one vote that is cut off";
+        VoteLost: "失われた 1 票", "one lost vote";
         Quorum: "クォーラム", "Quorum";
         SmallestCut: "停止する条件", "Weakest point";
         ToleratedSites: "失える拠点", "Sites you can lose";
