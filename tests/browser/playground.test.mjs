@@ -41,10 +41,7 @@ test('an ambiguous Tab lists its candidates and runs nothing', free, async ({ pa
   await page.locator('.prompt textarea:focus').waitFor();
   await page.keyboard.type('kubectl drain n');
   assert.equal(await press(page, 'Tab', 'Tab'), 'kubectl drain node-');
-  assert.equal(
-    await page.locator('.console [role="status"]').textContent(),
-    'node-a node-b node-c',
-  );
+  assert.equal(await page.locator('[data-role="found"]').textContent(), 'node-a node-b node-c');
   await page.keyboard.type('a --force');
   assert.deepEqual([await press(page), await entries(page)], ['kubectl drain node-a --force', 0]);
   await press(page, 'Shift+Tab');

@@ -7,6 +7,8 @@ import { at, laptop, node, open, settled, type } from './playground.mjs';
 
 const REGION = '[data-role="announcement"]';
 const LIVE = '[aria-live], [role="status"], [role="alert"], [role="log"]';
+/** How long to wait for an announcement that must not come: four times `DELAY` in announcer.rs. */
+const SILENCE = 1000;
 const lesson = { ...laptop, url: '/page/en/volumes/' };
 
 /** Waits until the live region in `scope` has a text, and returns it. */
@@ -125,7 +127,8 @@ test('a new challenge announces its title and its task', at('example'), async ({
   await settled(page);
   const description = await page.locator('.task > p').textContent();
   const text = await announcement(page);
-  assert.ok(text.startsWith(`A PVC stays Pending. ${description} Task 0/3. Not yet: `), text);
+  assert.ok(text.startsWith(`A PVC stays Pending. ${description}`), text);
+  assert.match(text, /0 of 3 checks pass\. Not yet: /);
 });
 
 test(
@@ -138,9 +141,32 @@ test(
     assert.match(text, /Attach pv-1 to node-a\..+ 4\/7 Put the orders on the disk\./);
     assert.ok(text.endsWith(`${await command.textContent()}.`), text);
     await type(page, 'kubectl get pods');
-    assert.match(await announcement(page), /^4\/7 /, 'the steps are not repeated');
+    await page.waitForTimeout(SILENCE);
+    assert.equal(await page.locator(REGION).textContent(), '', 'a look around has only its output');
   },
 );
+
+test('the loss of quorum is announced', at('maintenance'), async ({ page }) => {
+  await type(page, 'sim power-off hv-1');
+  assert.match(await announcement(page), /Quorum is lost, and the API is down\./);
+});
+
+test(
+  'a click in the picture announces the commands that it offers',
+  at('dead-node'),
+  async ({ page }) => {
+    await page.locator('.pvc').click();
+    assert.match(await page.locator('[data-role="found"]').textContent(), /: kubectl describe pvc/);
+  },
+);
+
+test('the output of saved work is not read again', at('example'), async ({ page }) => {
+  const entries = page.locator('.entries:has([data-status])');
+  await type(page, 'kubectl get pods');
+  assert.equal(await entries.getAttribute('aria-live'), 'polite');
+  await page.reload();
+  assert.equal(await entries.getAttribute('aria-live'), 'off');
+});
 
 test(
   "a challenge that loads with an embed's host announces nothing",
@@ -151,8 +177,7 @@ test(
     ),
   },
   async ({ page }) => {
-    // This is four times the `DELAY` in announcer.rs.
-    await page.waitForTimeout(1000);
+    await page.waitForTimeout(SILENCE);
     assert.equal(await page.locator(REGION).textContent(), '');
   },
 );

@@ -28,7 +28,7 @@ pub(crate) struct PromptProps {
 pub(crate) fn Prompt(props: &PromptProps) -> Html {
     let state = &props.pane.state;
     let keys = use_keys(props);
-    let (mode, found) = (keys.mode(), keys.found());
+    let mode = keys.mode();
     let label = match mode {
         Mode::Searching(_) => "(reverse-i-search)",
         _ => &state.view.prompt,
@@ -39,8 +39,9 @@ pub(crate) fn Prompt(props: &PromptProps) -> Html {
     html! {
         <>
             <div class={classes!("offers", (mode == Mode::Listing).then_some("listed"))}>{ offers::offers(&keys) }</div>
-            // A screen reader is told what a key has found, but not what every letter could start.
-            <p class="visually-hidden" role="status">{ found }</p>
+            // A screen reader is told what a key has found and what a click in the picture offers,
+            // but not what every letter could start.
+            <div class="visually-hidden" data-role="found" aria-live="polite">{ offered(state).unwrap_or_else(|| keys.found()) }</div>
             <div class="prompt">
                 <span id="prompt">{ label }</span>
                 <textarea
@@ -80,6 +81,12 @@ fn use_keys(props: &PromptProps) -> Keys {
         }
     });
     keys
+}
+
+/// Names the commands that a click in the picture has put above the prompt, if there are any.
+fn offered(state: &State) -> Option<String> {
+    let commands = state.screen.offers.join("; ");
+    (!commands.is_empty()).then(|| fill(state.text(Text::Offered), &[("commands", &commands)]))
 }
 
 /// Returns the command of the current step, if the challenge is guided and has moved on to it.

@@ -18,10 +18,10 @@ pub(crate) use signals::Signal;
 use crate::PlaygroundProps;
 use crate::text::Text;
 use crate::work::{PREVIEW, Target, Work};
+use announcement::News;
 use queue::{Queue, TIMEOUT};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use tsunagu_protocol::picture::Frame;
 use tsunagu_protocol::{
     Change, Draft, FILE_BYTES, INTRO, Input, Listing, Progress, Request, Shared, Task, View,
     challenge_file,
@@ -74,10 +74,8 @@ pub(crate) struct Screen {
     pub(crate) offers: Rc<[String]>,
     /// The field that is to take the keyboard focus, until it has.
     pub(crate) focus: Option<Field>,
-    /// Whether the reader has asked for this challenge, unlike one that loads with an embed's host.
-    is_requested: bool,
-    /// The frames of the reader's last change, which may be none, or `None` before the first.
-    last_frames: Option<Rc<[Frame]>>,
+    /// What a screen reader is to be told.
+    news: News,
 }
 
 #[derive(Clone)]

@@ -62,11 +62,11 @@ pub(crate) fn Terminal(props: &PaneProps) -> Html {
     };
     html! {
         <div class="console" {onclick}>
-            <div class="output" role="log" aria-label={Text::Output.text(lang)} tabindex="0" ref={log}>
+            <div class="output" role="log" aria-live="off" aria-label={Text::Output.text(lang)} tabindex="0" ref={log}>
                 if is_whole {
                     <p>{ Text::Welcome.text(lang) }<span class="keys">{ Text::PromptKeys.text(lang) }</span></p>
                 }
-                <Transcript {lang} {view} {start} diagnose={state.props.diagnose.clone()} {dispatch} />
+                <Transcript {lang} {view} {start} is_live={state.announces_output()} diagnose={state.props.diagnose.clone()} {dispatch} />
             </div>
             <Prompt pane={props.clone()} {input} {onclear} />
         </div>
@@ -79,6 +79,8 @@ pub(crate) struct TranscriptProps {
     pub(crate) view: ByAddress<View>,
     /// The index of the first entry to show.
     pub(crate) start: usize,
+    /// Whether a screen reader speaks each new entry.
+    pub(crate) is_live: bool,
     #[prop_or_default]
     pub(crate) diagnose: Option<Function>,
     pub(crate) dispatch: Callback<Action>,
@@ -120,10 +122,10 @@ pub(crate) fn Transcript(props: &TranscriptProps) -> Html {
             </div>
         }
     };
-    // Orca 48 can miss a change in a log, but not in a plain live region. It reads an output twice
-    // unless each entry is one group, with no other element of a role inside.
+    // This is the live region, and not the log around it, in which Orca 48 can miss a change. Orca
+    // reads an output twice unless each entry is one group, with no other element of a role inside.
     html! {
-        <div class="entries" aria-live="polite">
+        <div class="entries" aria-live={if props.is_live { "polite" } else { "off" }}>
             { for entries.iter().filter(|it| it.index >= props.start).map(view) }
         </div>
     }

@@ -138,6 +138,10 @@ tsunagu_i18n::texts! {
 
         Output: "コマンドの出力", "Command output";
         Command: "コマンド", "Command";
+        Offered:
+            "次のコマンドを、入力欄の手前のボタンで実行できる：{commands}",
+            "These commands can now be run with the buttons before the prompt: {commands}";
+        ChecksPassed: "{total} 項目中 {count} 項目を達成。", "{count} of {total} checks pass.";
         TabLeadsTo: "Tab → {next}", "Tab → {next}";
         Run: "実行", "Run";
         Welcome: "help でコマンドの一覧を表示する。", "Type help for the commands. ";

@@ -178,7 +178,7 @@ pub(crate) fn recording(view: &Rc<View>, playback: &Playback, lang: Lang) -> Htm
         <>
             <Picture {lang} view={view.clone()} playback={playback.clone()} />
             <div class="console">
-                <div class="output" role="log" aria-label={Text::Output.text(lang)}><Transcript {lang} {view} start=0 {dispatch} /></div>
+                <div class="output" role="log" aria-live="off" aria-label={Text::Output.text(lang)}><Transcript {lang} {view} start=0 is_live=true {dispatch} /></div>
             </div>
         </>
     }

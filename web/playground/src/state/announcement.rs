@@ -3,22 +3,47 @@
 use super::State;
 use crate::text::Text;
 use crate::{headline, prompt};
+use std::rc::Rc;
+use tsunagu_i18n::template::fill;
+use tsunagu_protocol::picture::{Frame, Span};
+
+/// The last thing that has happened in a challenge.
+#[derive(Clone, Default)]
+pub(super) enum News {
+    /// The challenge has loaded without the reader asking for it.
+    #[default]
+    Nothing,
+    /// The reader has opened the challenge.
+    Opening,
+    /// A command has printed something, and left the cluster and the task as they were.
+    Output,
+    /// The cluster or the task has changed, in the steps of these frames.
+    Change(Rc<[Frame]>),
+}
 
 impl State {
+    /// Returns whether new output is the reader's, and not that of saved work which is being opened.
+    pub(crate) fn announces_output(&self) -> bool {
+        self.queue.has_input() || matches!(self.screen.news, News::Output | News::Change(_))
+    }
+
     /// Returns the text of the playground's announcer: what the cluster has done, and what that means
     /// for the task. The output of a command is read before it, from a live region of its own.
     pub(crate) fn announcement(&self) -> String {
-        let is_unasked = !self.screen.is_requested && self.screen.last_frames.is_none();
-        if !self.is_open || is_unasked || self.playback.delays_progress() {
+        if !self.is_open || self.playback.delays_progress() {
             return String::new();
         }
         if let Some(frame) = self.playback.frame() {
             return frame.caption.clone();
         }
-        let mut lines = match &self.screen.last_frames {
-            Some(frames) => frames.iter().map(|frame| frame.caption.clone()).collect(),
-            None => vec![self.task.title.clone(), self.task.description.clone()],
+        let mut lines = match &self.screen.news {
+            News::Nothing | News::Output => return String::new(),
+            News::Change(frames) => frames.iter().map(|frame| frame.caption.clone()).collect(),
+            News::Opening => vec![self.task.title.clone(), self.task.description.clone()],
         };
+        if self.view.picture.has_lost_quorum {
+            lines.push(Vec::from_iter(self.view.picture.legend.iter().map(text_of)).join(" "));
+        }
         lines.extend(self.view.awaited_step.clone());
         lines.extend(self.outcome_or_goal());
         // The introduction has no prompt, and its button has the focus.
@@ -43,8 +68,12 @@ impl State {
         let goal = if self.task.is_guided {
             format!("{}/{total} {check}", index + 1)
         } else {
-            let (task, not_passed) = (self.text(Text::Task), self.text(Text::NotPassed));
-            format!("{task} {}/{total}. {not_passed}{check}", progress.count())
+            let (count, total) = (progress.count().to_string(), total.to_string());
+            let passed = fill(
+                self.text(Text::ChecksPassed),
+                &[("count", &count), ("total", &total)],
+            );
+            format!("{passed} {}{check}", self.text(Text::NotPassed))
         };
         let reason = progress.reasons.get(index).cloned().flatten();
         let instruction = self.instruction().map(String::from);
@@ -57,12 +86,22 @@ impl State {
 
 /// Joins texts so that a speech synthesizer pauses after each, and leaves out the backticks of code.
 fn as_sentences(lines: &[String]) -> String {
-    let lines = lines.iter().filter(|line| !line.is_empty());
-    let sentences = lines.map(
-        |line| match line.ends_with(['.', '?', '!', '。', '？', '！']) {
-            true => line.replace('`', ""),
-            false => line.replace('`', "") + ".",
-        },
-    );
-    Vec::from_iter(sentences).join(" ")
+    let mut sentences = Vec::new();
+    for line in lines.iter().filter(|line| !line.is_empty()) {
+        let mut sentence = line.replace('`', "");
+        if !sentence.ends_with(['.', '?', '!', '。', '？', '！']) {
+            sentence.push('.');
+        }
+        sentences.push(sentence);
+    }
+    sentences.join(" ")
+}
+
+fn text_of(span: &Span) -> &str {
+    let (Span::Plain(text)
+    | Span::Name(text)
+    | Span::Warning(text)
+    | Span::Deleted(text)
+    | Span::Hidden(text)) = span;
+    text
 }

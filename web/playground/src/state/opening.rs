@@ -1,6 +1,6 @@
 //! Opening the work that the properties select, and opening it again.
 
-use super::{Context, Effect, Field, Pane, Playback, SOURCE, Screen, State};
+use super::{Context, Effect, Field, News, Pane, Playback, SOURCE, Screen, State};
 use crate::text::Text;
 use crate::work::{Received, Source, Target};
 use crate::{PlaygroundProps, storage};
@@ -51,7 +51,12 @@ impl State {
         });
         self.screen = Screen {
             file: self.is_preview().then(|| SOURCE.into()),
-            is_requested: self.props.is_page || self.is_open,
+            // An embed that loads with its host must not interrupt the reader.
+            news: if self.props.is_page || self.is_open {
+                News::Opening
+            } else {
+                News::Nothing
+            },
             ..Screen::default()
         };
         (self.is_open, self.view, self.steps, self.files) = Default::default();

@@ -1,6 +1,6 @@
 //! What the page does with the engine's replies, and when there is none.
 
-use super::{Context, Effect, Engine, Field, Pane, Playback, Position, SOURCE, State};
+use super::{Context, Effect, Engine, Field, News, Pane, Playback, Position, SOURCE, State};
 use crate::storage;
 use crate::text::Text;
 use crate::work::{PREVIEW, Source, Work, hash, own_key};
@@ -170,7 +170,6 @@ impl State {
 
     /// Takes the reply to a change. `input` is that of the change, if the reader has given one.
     fn changed(&mut self, input: Option<Input>, update: Update, cx: &mut Context<'_>) {
-        self.screen.last_frames = Some(update.frames.clone());
         self.end_playback();
         let (before, files) = (self.view.clone(), self.files.clone());
         let (is_change, frames) = (update.is_change, update.frames.clone());
@@ -198,9 +197,15 @@ impl State {
             self.screen.pane = Pane::Task;
         }
         // The steps stay listed while the reader only looks around.
-        if input.is_none() || is_change || !frames.is_empty() {
+        let has_effect = input.is_none() || is_change || !frames.is_empty();
+        if has_effect {
             self.playback = Playback::ended(frames.clone());
         }
+        self.screen.news = if has_effect || self.view.progress != before.progress {
+            News::Change(frames.clone())
+        } else {
+            News::Output
+        };
         self.play(&frames, &before.progress, cx);
     }
 
