@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { focusProblem } from './accessibility.mjs';
 import { CONTROLS, lessons, openFigure, selectedFigures, unfoldFigures } from './figures.mjs';
-import { distribute, host, ready, sample, site, test } from './harness.mjs';
-import { at, builtIn, laptop, prompt, settled, type, url } from './playground.mjs';
+import { distribute, host, openSlowly, ready, sample, site, test } from './harness.mjs';
+import { TAINT, at, builtIn, laptop, prompt, settled, type, url } from './playground.mjs';
 
 /** A laptop's window at 100%, 200% and 400% zoom. */
 const windows = [1, 2, 4].map(zoom => ({
@@ -19,9 +19,11 @@ const hasFocus = control => control.evaluate(it => it.matches(':focus'));
  */
 async function problemsOfTabStops(page) {
   const problems = new Set();
-  const MAX_STOPS = 300;
+  const MAX_STOPS = 900;
+  let stops = 0;
   for (const key of ['Shift+Tab', 'Shift+Tab', 'Tab']) {
-    for (let stop = 0; stop < MAX_STOPS; stop++) {
+    while (true) {
+      assert.ok(++stops < MAX_STOPS, 'the focus is trapped');
       await page.keyboard.press(key);
       // The focus has left the page, or Tab now completes a command.
       if (!(await page.locator(':focus').count())) break;
@@ -29,6 +31,7 @@ async function problemsOfTabStops(page) {
       if (key === 'Tab' && (await page.locator('textarea:focus, .cm-focused').count())) break;
     }
   }
+  assert.ok(stops > 12, `only ${stops} tab stops were visited`);
   return [...problems].filter(Boolean);
 }
 
@@ -104,7 +107,8 @@ test(
 
 const embedded = host(
   'focus.html',
-  '<tsunagu-demo lesson="playground" challenge="pending-pvc"></tsunagu-demo>',
+  '<tsunagu-demo lesson="playground" challenge="pending-pvc"></tsunagu-demo><a id="next" href="#">Next</a><iframe title="Comments" srcdoc="<button>Send</button>"></iframe>',
+  '<style>body { max-width: none }</style>',
 );
 for (const [place, options] of Object.entries({
   page: at('pending-pvc'),
@@ -116,6 +120,60 @@ for (const [place, options] of Object.entries({
     assert.ok(await hasFocus(prompt(page)));
   });
 }
+
+test(
+  'a short window opens with no focus below the screen',
+  { ...at('pending-pvc'), viewport: windows[1] },
+  async ({ page }) => {
+    assert.match((await page.evaluate(focusProblem)) ?? 'visible', /visible|nothing has the focus/);
+  },
+);
+
+test(
+  'a prompt that was scrolled into view stays there when the playground has loaded',
+  { ...laptop, viewport: windows[1] },
+  async ({ page }) => {
+    const release = await openSlowly(page, `${url}pending-pvc.html`, /\.wasm/);
+    await prompt(page).click();
+    release();
+    await ready(page);
+    assert.equal(await page.evaluate(focusProblem), undefined);
+  },
+);
+
+test('a popup closes when the focus moves behind it', at('example'), async ({ page }) => {
+  await type(page, 'kubectl get pods');
+  await page.locator('[data-action="reset"]').press('Enter');
+  await page.locator('.popup button').last().press('Tab');
+  await page.locator('.popup').waitFor({ state: 'detached' });
+});
+
+test(
+  'the panel that shares a challenge takes the focus, and returns it',
+  at('dead-node'),
+  async ({ page }) => {
+    await type(page, TAINT);
+    const share = page.locator('[data-action="share"]');
+    await share.press('Enter');
+    await page.locator('.popup :focus').waitFor();
+    await page.keyboard.press('Escape');
+    assert.ok(await hasFocus(share));
+  },
+);
+
+test(
+  'an expanded embed closes when the focus moves to its host',
+  { ...laptop, url: embedded },
+  async ({ page }) => {
+    for (const control of [page.locator('#next'), page.frameLocator('iframe').locator('button')]) {
+      await page.locator('[data-action="expand"]').press('Enter');
+      await prompt(page).focus();
+      assert.equal(await page.locator(':popover-open').count(), 1);
+      await control.focus();
+      await page.locator(':popover-open').waitFor({ state: 'detached' });
+    }
+  },
+);
 
 test('the last "Skip ahead" passes the focus to the prompt', at('example'), async ({ page }) => {
   await type(page, 'sim power-off node-a');

@@ -93,6 +93,7 @@ test('in forced colors, every button has an edge', forced, async ({ page }) => {
   for (const path of [...Object.keys(lessons).map(it => `${it}/`), 'playground/#maintenance']) {
     await page.goto(`${site().url}/page/en/${path}`);
     await ready(page);
+    assert.ok((await page.locator('.figure-root button').count()) > 4, path);
     const withoutEdge = await page
       .locator('button:not(.link)')
       .evaluateAll(buttons =>

@@ -180,7 +180,9 @@ export function replaceFigure(root, live, steps) {
 export function replacePlayground(root, live, steps) {
   const [early, prompt] = [root, live].map(screen => screen.querySelector(PROMPT));
   const isTyping = early?.matches(':focus');
+  const scrolled = root.querySelector('.workbench')?.scrollTop;
   replaceFigure(root, live, steps);
+  live.querySelector('.workbench').scrollTo(0, scrolled);
   live.querySelector('.output').scrollTo(0, 1e9);
   if (isTyping) prompt?.focus({ preventScroll: true });
   if (!prompt || !early?.value) return;

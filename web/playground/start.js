@@ -57,8 +57,10 @@ function isPrerendered() {
 function awaitPlayground() {
   let stopRecording;
   const startRecording = () => {
-    // On a phone, the focus would open the keyboard over the task.
-    if (matchMedia('(pointer: fine)').matches) container.querySelector(PROMPT)?.focus();
+    // On a phone, the focus would open the keyboard over the task. In a short window, the prompt is
+    // below the screen.
+    if (matchMedia('(pointer: fine) and (height >= 33em)').matches)
+      container.querySelector(PROMPT)?.focus();
     stopRecording = recordInput(container);
   };
   // The input so far goes with the screen that it was meant for.

@@ -8,6 +8,8 @@ use std::rc::Rc;
 use tsunagu_protocol::{Change, Permalink, Shared};
 use tsunagu_ui::components::Button;
 use tsunagu_ui::{Label, clipboard};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -78,6 +80,13 @@ pub(crate) fn Share(
             }
         }
     });
+    // The button for this panel is at the end of the tab order, and the popup may cover it.
+    let popup = use_node_ref();
+    use_effect_with(popup.clone(), move |popup| {
+        if panel == Panel::Share {
+            focus_first_button(popup);
+        }
+    });
     let message = match *is_copied {
         Some(_) if !shared.is_complete => Text::LinkIncomplete.text(lang),
         Some(true) if link.steps.is_empty() => Text::ChallengeCopied.text(lang),
@@ -87,7 +96,7 @@ pub(crate) fn Share(
     };
     let onclose = dispatch.reform(move |()| Action::Toggle(panel));
     html! {
-        <div class="popup">
+        <div class="popup" tabindex="-1" ref={popup}>
             <p role="alert">{ message }</p>
             if state.is_preview() && !shared.files.is_empty() {
                 <p>{ Text::Includes.text(lang) }{ &shared.files }</p>
@@ -109,6 +118,11 @@ pub(crate) fn Share(
     }
 }
 
+fn focus_first_button(popup: &NodeRef) -> Option<()> {
+    let button = popup.cast::<Element>()?.query_selector("button").ok()??;
+    button.unchecked_into::<HtmlElement>().focus().ok()
+}
+
 pub(crate) fn share_button(
     PaneProps {
         state, dispatch, ..
@@ -127,7 +141,7 @@ pub(crate) fn ConfirmReset(
     let lang = state.props.lang;
     let onreset = dispatch.reform(|()| Action::Change(Change::Reset));
     html! {
-        <div class="popup">
+        <div class="popup" tabindex="-1">
             <p role="alert">{ Text::ResetWarning.text(lang) }</p>
             <Button action="confirm-reset" onclick={onreset}>{ Label::Reset.text(lang) }</Button>
             <Button action="close" onclick={dispatch.reform(|()| Action::Toggle(Panel::Reset))}>{ Text::Cancel.text(lang) }</Button>

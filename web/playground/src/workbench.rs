@@ -12,7 +12,7 @@ use crate::terminal::{Terminal, Transcript};
 use crate::text::Text;
 use crate::{ByAddress, PaneProps, is_inside, replaceable_button, steps};
 use gloo::events::EventListener;
-use gloo::utils::window;
+use gloo::utils::{document, window};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::{Change, EXAMPLE, View};
@@ -33,6 +33,10 @@ pub(crate) fn Workbench(pane: &PaneProps) -> Html {
         let (pane, root) = (pane.clone(), root.clone());
         move |event| on_key(&event, &pane, &root)
     };
+    let onfocusin = {
+        let pane = pane.clone();
+        move |event| close_popup_on_leaving(&event, &pane)
+    };
     let guided = (state.task.is_guided && !state.progress().is_over()).then_some("guided");
     let expand = expand_button(&is_expanded, state.props.lang);
     let (class, body) = match state.is_intro() {
@@ -45,7 +49,7 @@ pub(crate) fn Workbench(pane: &PaneProps) -> Html {
                 class={classes!("figure-root", "playground", class, guided)} data-figure="playground"
                 data-outcome={outcome} data-pane={<&str>::from(state.screen.pane)}
                 data-busy={state.queue.is_busy().then_some("")}
-                data-playing={state.playback.is_playing().then_some("")} {onkeydown}
+                data-playing={state.playback.is_playing().then_some("")} {onkeydown} {onfocusin}
             >
                 <div class="notices" role="alert">{ notices(pane) }</div>
                 { body }
@@ -233,9 +237,20 @@ fn use_expansion(root: &NodeRef) -> UseStateHandle<bool> {
     let (root, setter) = (root.clone(), is_expanded.setter());
     use_effect_with(*is_expanded, move |&is_expanded| {
         let root = root.cast::<HtmlElement>().filter(|_| is_expanded);
-        let listener = root.map(|root| {
+        let listeners = root.map(|root| {
             let _ = root.show_popover();
-            EventListener::new(&window(), "keydown", move |event| {
+            // The host's controls are covered, so the embed makes way when Tab reaches one. If that
+            // is in a frame, the window only loses the focus.
+            let [on_leave, on_blur] = ["focusin", "blur"].map(|event| {
+                let (root, setter) = (root.clone(), setter.clone());
+                EventListener::new(&window(), event, move |_| {
+                    let is_on_page = document().has_focus() == Ok(true);
+                    if is_on_page && root.matches(":focus-within") == Ok(false) {
+                        setter.set(false);
+                    }
+                })
+            });
+            let on_escape = EventListener::new(&window(), "keydown", move |event| {
                 let event: &KeyboardEvent = event.unchecked_ref();
                 // Esc also ends a search at the prompt, and lets Tab leave the editor.
                 let is_taken = event.default_prevented()
@@ -244,9 +259,10 @@ fn use_expansion(root: &NodeRef) -> UseStateHandle<bool> {
                 if event.key() == "Escape" && !is_taken {
                     setter.set(false);
                 }
-            })
+            });
+            [on_leave, on_blur, on_escape]
         });
-        move || drop(listener)
+        move || drop(listeners)
     });
     is_expanded
 }
@@ -277,6 +293,21 @@ fn on_key(event: &KeyboardEvent, pane: &PaneProps, root: &NodeRef) {
     if let Some(action) = action {
         event.prevent_default();
         pane.dispatch.emit(action);
+    }
+}
+
+/// Closes a popup when the focus moves to something that it may cover.
+fn close_popup_on_leaving(event: &FocusEvent, pane: &PaneProps) {
+    let popup = pane
+        .latest
+        .emit(())
+        .screen
+        .panel
+        .filter(|&it| it != Panel::Course);
+    if let Some(popup) = popup
+        && !is_inside(event, ".popup, .figure-header")
+    {
+        pane.dispatch.emit(Action::Toggle(popup));
     }
 }
 

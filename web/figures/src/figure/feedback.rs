@@ -3,7 +3,7 @@
 //! A reader meets a figure at the bottom of the screen, and often taps before its feedback has
 //! scrolled into view. Scrolling the page would move the control from under the finger. So the
 //! feedback is drawn above the figure instead, over text that has been read, until the next scroll or
-//! key. A key could move the focus to a control below it.
+//! key press. A key could move the focus to a link that the feedback covers.
 
 use super::motion::matches_media;
 use gloo::events::{EventListener, EventListenerOptions};
@@ -49,11 +49,12 @@ impl Raised {
         }
         feedback.set_attribute(RAISED, "").ok()?;
         // The embed keeps its keys from bubbling to the window.
-        let listeners = ["scroll", "keydown"].map(|event| {
-            let (feedback, options) = (
-                feedback.clone(),
-                EventListenerOptions::run_in_capture_phase(),
-            );
+        let events = [
+            ("scroll", EventListenerOptions::default()),
+            ("keydown", EventListenerOptions::run_in_capture_phase()),
+        ];
+        let listeners = events.map(|(event, options)| {
+            let feedback = feedback.clone();
             EventListener::once_with_options(&window(), event, options, move |_| lower(&feedback))
         });
         Some(Raised {
