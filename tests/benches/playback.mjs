@@ -5,6 +5,7 @@ import { launch, mounts } from '../browser/setup.mjs';
 
 const FRAMES_PER_SECOND = 60;
 const IDLE_MS = 2000;
+const SETTLE_MS = 500;
 
 /** Runs in the page. Returns the milliseconds between the frames, until the playback ends. */
 async function frameTimes(figure) {
@@ -29,6 +30,16 @@ async function work() {
   return durations.reduce((sum, { value }) => sum + 1000 * value, 0);
 }
 
+/** Waits until the result has been announced, and then removed from its live region. */
+async function finishAnnouncement() {
+  await page.waitForTimeout(SETTLE_MS);
+  await page
+    .locator('[data-role="announcement"]:not(:empty)')
+    .last()
+    .waitFor({ state: 'detached' });
+  await page.waitForTimeout(SETTLE_MS);
+}
+
 for (const [slug, controls] of Object.entries({ ...clocks, ...liveFigures })) {
   const figure = await openFigure(page, slug);
   await figure.evaluate(figure => figure.scrollIntoView());
@@ -36,7 +47,7 @@ for (const [slug, controls] of Object.entries({ ...clocks, ...liveFigures })) {
   await figure.and(page.locator('[data-playback="playing"]')).waitFor();
   const frames = await figure.evaluate(frameTimes);
   const rate = (1000 * frames.length) / frames.reduce((sum, time) => sum + time);
-  await page.waitForTimeout(500);
+  await finishAnnouncement();
   const before = await work();
   await page.waitForTimeout(IDLE_MS);
   const idle = (await work()) - before;
