@@ -239,11 +239,11 @@ fn parse_enum<T: FromStr>(value: &Value) -> T {
 
 fn name(value: &Value) -> Name {
     Name::new(value.as_str().unwrap())
-        .unwrap_or_else(|error| panic!("invalid name {value}: {error:?}"))
+        .unwrap_or_else(|error| panic!("invalid name {value}: {error}"))
 }
 
 fn zone(value: &Value) -> Option<Zone> {
-    value.as_str().map(|text| {
-        Zone::new(text).unwrap_or_else(|error| panic!("invalid zone {value}: {error:?}"))
-    })
+    value
+        .as_str()
+        .map(|text| Zone::new(text).unwrap_or_else(|error| panic!("invalid zone {value}: {error}")))
 }

@@ -26,20 +26,25 @@ pub const VERSION: u8 = 1;
 pub const MAX_LEN: usize = 8192;
 
 /// Why a link cannot be opened.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LinkError {
     /// The text does not start with `v` and a version number.
+    #[error("the text is not a permalink")]
     NotALink,
     /// The link was created by a newer release.
+    #[error("the permalink has the unsupported format version {version}")]
     UnsupportedVersion {
         /// The format version in the link.
         version: u8,
     },
     /// The link is longer than [`MAX_LEN`].
+    #[error("the permalink is longer than {MAX_LEN} bytes")]
     TooLong,
     /// The checksum is missing or wrong: the link was truncated or modified.
+    #[error("the permalink is truncated or modified")]
     ChecksumMismatch,
     /// The checksum matches, but the body is not a valid state of the figure.
+    #[error("the permalink does not describe a valid state of the figure")]
     InvalidState,
 }
 

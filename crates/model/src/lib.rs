@@ -10,41 +10,42 @@
 //!     VolumeBindingMode, World,
 //! };
 //!
-//! # fn main() -> Result<(), Rejection> {
-//! // A cluster has one StorageClass and two nodes.
-//! let name = |text| Name::new(text).expect("the name is valid");
-//! let class = StorageClass {
-//!     name: name("disk"),
-//!     binding_mode: VolumeBindingMode::Immediate,
-//!     reclaim_policy: ReclaimPolicy::Delete,
-//! };
-//! let nodes = ["node-a", "node-b"].map(|text| Node { name: name(text), zone: None });
-//! let mut world = World::new([class], nodes).expect("the names are unique");
-//! let [node_a, node_b] = [0, 1].map(NodeId::from_index);
+//! fn main() -> Result<(), Box<dyn std::error::Error>> {
+//!     // A cluster has one StorageClass and two nodes.
+//!     let (disk, data) = (Name::new("disk")?, Name::new("data")?);
+//!     let class = StorageClass {
+//!         name: disk.clone(),
+//!         binding_mode: VolumeBindingMode::Immediate,
+//!         reclaim_policy: ReclaimPolicy::Delete,
+//!     };
+//!     let names = [Name::new("node-a")?, Name::new("node-b")?];
+//!     let mut world = World::new([class], names.map(|name| Node { name, zone: None }))?;
+//!     let [node_a, node_b] = [0, 1].map(NodeId::from_index);
 //!
-//! // A PVC asks for 20 GiB, and gets a volume.
-//! let spec = ClaimSpec::new(name("data"), name("disk"), 20, AccessMode::ReadWriteOnce);
-//! world.apply(&Command::CreateClaim(spec))?;
-//! let claim = world.claim_named(&name("data"))?;
+//!     // A PVC asks for 20 GiB, and gets a volume.
+//!     let spec = ClaimSpec::new(data.clone(), disk, 20, AccessMode::ReadWriteOnce);
+//!     world.apply(&Command::CreateClaim(spec))?;
+//!     let claim = world.claim_named(&data)?;
 //!
-//! // ReadWriteOnce means one node, not one pod: two pods on node-a share the volume.
-//! world.apply(&Command::Attach { claim, node: node_a })?;
-//! world.apply(&Command::Mount { claim, node: node_a, pod: name("web-1") })?;
-//! world.apply(&Command::Mount { claim, node: node_a, pod: name("web-2") })?;
-//! assert_eq!(world.volume_of(claim)?.mount_count(), 2);
+//!     // ReadWriteOnce means one node, not one pod: two pods on node-a share the volume.
+//!     world.apply(&Command::Attach { claim, node: node_a })?;
+//!     world.apply(&Command::Mount { claim, node: node_a, pod: Name::new("web-1")? })?;
+//!     world.apply(&Command::Mount { claim, node: node_a, pod: Name::new("web-2")? })?;
+//!     assert_eq!(world.volume_of(claim)?.mount_count(), 2);
 //!
-//! // node-b is refused. This is Kubernetes' Multi-Attach error.
-//! let attach_to_b = Command::Attach { claim, node: node_b };
-//! assert!(matches!(world.apply(&attach_to_b), Err(Rejection::AttachedElsewhere { .. })));
+//!     // node-b is refused. This is Kubernetes' Multi-Attach error.
+//!     let attach_to_b = Command::Attach { claim, node: node_b };
+//!     let rejection = world.apply(&attach_to_b).unwrap_err();
+//!     assert_eq!(rejection.to_string(), "attached-elsewhere");
 //!
-//! // The volume can move only after it has been unmounted and detached, in that order.
-//! let detach = Command::Detach { claim, node: Some(node_a) };
-//! assert!(matches!(world.apply(&detach), Err(Rejection::StillMounted { pods: 2, .. })));
-//! world.apply(&Command::UnmountAll { claim })?;
-//! world.apply(&detach)?;
-//! world.apply(&attach_to_b)?;
-//! # Ok(())
-//! # }
+//!     // The volume can move only after it has been unmounted and detached, in that order.
+//!     let detach = Command::Detach { claim, node: Some(node_a) };
+//!     assert!(matches!(world.apply(&detach), Err(Rejection::StillMounted { pods: 2, .. })));
+//!     world.apply(&Command::UnmountAll { claim })?;
+//!     world.apply(&detach)?;
+//!     world.apply(&attach_to_b)?;
+//!     Ok(())
+//! }
 //! ```
 //!
 //! Each simulator is a [`Model`]: a state, and commands that yield events or a rejection.

@@ -1,6 +1,7 @@
 //! The interface that all simulators implement.
 
 use alloc::vec::Vec;
+use core::error::Error;
 use core::fmt::Debug;
 
 /// A deterministic state machine.
@@ -12,8 +13,8 @@ pub trait Model: Clone + Eq + Debug {
     type Command: Clone + Eq + Debug;
     /// An effect of a command. An accepted command emits at least one event.
     type Event: Clone + Eq + Debug;
-    /// The reason why a command was rejected.
-    type Rejection: Clone + Eq + Debug;
+    /// The reason why a command was rejected. It is displayed as its [`slug`](Model::slug).
+    type Rejection: Clone + Eq + Error;
 
     /// Returns the events that `command` would emit, without changing the state.
     ///

@@ -32,15 +32,19 @@ ids! {
 }
 
 /// The reason why a string is not a valid name.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidName {
     /// The string is empty.
+    #[error("the name is empty")]
     Empty,
     /// The string is longer than this many bytes.
+    #[error("the name is longer than {0} bytes")]
     TooLong(usize),
     /// The character at this byte offset is not allowed there.
+    #[error("the character at byte {0} of the name is not allowed there")]
     Character(usize),
     /// The `.` at this byte offset is next to a `-` or another `.`.
+    #[error("the `.` at byte {0} of the name is next to a `-` or another `.`")]
     Dot(usize),
 }
 

@@ -5,6 +5,8 @@
 /// A rule is a reason why the simulator rejects or delays an action. Each row holds the variant,
 /// its slug, and the `document` and `location` of its [`Source`](crate::Source). The slug is the
 /// rule's identifier in story files and HTML `data-*` attributes, so it must not change.
+///
+/// The enum implements `Error`, and is displayed as its slug.
 #[macro_export]
 macro_rules! rules {
     (
@@ -39,5 +41,13 @@ macro_rules! rules {
                 $crate::Source { document, location }
             }
         }
+
+        impl core::fmt::Display for $name {
+            fn fmt(&self, formatter: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+                formatter.pad(self.as_str())
+            }
+        }
+
+        impl core::error::Error for $name {}
     };
 }

@@ -234,7 +234,7 @@ impl Lab {
     pub fn add_node(&self, name: &str, zone: &str) -> Result<()> {
         let (node_drivers, limits) = split_volume_limits(drivers()?);
         let zone =
-            Zone::new(zone).map_err(|error| anyhow!("invalid zone name `{zone}`: {error:?}"))?;
+            Zone::new(zone).map_err(|error| anyhow!("invalid zone name `{zone}`: {error}"))?;
         let spec = NodeSpec {
             zone: Some(zone),
             capacity: 16,
@@ -370,5 +370,5 @@ pub(crate) fn split_volume_limits(
 }
 
 pub(crate) fn parse_name(name: &str) -> Result<Name> {
-    Name::new(name).map_err(|error| anyhow!("invalid name `{name}`: {error:?}"))
+    Name::new(name).map_err(|error| anyhow!("invalid name `{name}`: {error}"))
 }

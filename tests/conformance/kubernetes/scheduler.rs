@@ -13,7 +13,7 @@ use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::volume::VolumeBindingMode;
 
 fn name(value: &Value) -> Name {
-    Name::new(text(value)).unwrap_or_else(|error| panic!("invalid name {value}: {error:?}"))
+    Name::new(text(value)).unwrap_or_else(|error| panic!("invalid name {value}: {error}"))
 }
 
 fn node(name: &str) -> NodeSpec {

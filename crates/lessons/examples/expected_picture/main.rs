@@ -45,7 +45,7 @@ impl Expected {
 fn main() -> Result<(), Box<dyn Error>> {
     for link in io::stdin().lines() {
         let link = link?;
-        let expected = expected_picture(&link).map_err(|error| format!("{link}: {error:?}"))?;
+        let expected = expected_picture(&link).map_err(|error| format!("{link}: {error}"))?;
         for (selector, count) in expected.counts {
             println!("{link}\t{selector}\t{count}");
         }

@@ -26,7 +26,8 @@ rules! {
 }
 
 /// The reason why a command was rejected.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, thiserror::Error)]
+#[error("{}", self.rule())]
 pub enum Rejection {
     /// See [`Rule::UnknownDomain`].
     UnknownDomain {

@@ -36,13 +36,16 @@ impl Default for Timers {
 }
 
 /// The reason why etcd refuses to start with these timers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidTimers {
     /// One of the timers is 0.
+    #[error("the heartbeat interval and the election timeout must not be 0")]
     Zero,
     /// The election timeout is less than five heartbeat intervals.
+    #[error("the election timeout is less than five heartbeat intervals")]
     ElectionTimeoutTooShort,
     /// The election timeout is more than 50 s.
+    #[error("the election timeout is more than 50 s")]
     ElectionTimeoutTooLong,
 }
 

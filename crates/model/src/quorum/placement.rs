@@ -258,15 +258,22 @@ pub(super) struct MemberLink {
 }
 
 /// The reason why a placement is invalid.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidPlacement {
     /// Two domains or two members have this name.
+    #[error("duplicate name `{0}`")]
     DuplicateName(Arc<str>),
     /// There are more than 64 domains or members, or too many links.
+    #[error(
+        "there are more than {0} domains or {0} members, or too many links",
+        Domains::CAPACITY
+    )]
     TooMany,
     /// A dependency or link refers to something that does not exist, or a group is empty.
+    #[error("a dependency is empty, or a dependency or link names an unknown domain or member")]
     InvalidReference,
     /// There is no voting member.
+    #[error("at least one member must be a voting member")]
     NoVoter,
 }
 

@@ -28,7 +28,8 @@ rules! {
 }
 
 /// The reason why a command was rejected, with its details.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, thiserror::Error)]
+#[error("{}", self.rule())]
 pub enum Rejection {
     /// See [`Rule::UnknownDomain`].
     UnknownDomain {

@@ -20,7 +20,8 @@ pub struct World {
 }
 
 /// The error for two StorageClasses or two nodes with the same name.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("duplicate name `{0}`")]
 pub struct DuplicateName(
     /// The duplicate name.
     pub Name,

@@ -12,8 +12,8 @@ use crate::yaml::Spanned;
 use input::{Action, FinalPhase, Given, TaintEffectInput};
 use objects::{Namespace, workload_kind};
 use tsunagu_model::cluster::{
-    self as model, ClaimId, ClassId, Command, Event, EventKind, InvalidInitialState, PodId, Rule,
-    TaintEffect, VolumeId, WorkloadId, World,
+    self as model, ClaimId, ClassId, Command, Event, EventKind, PodId, Rule, TaintEffect, VolumeId,
+    WorkloadId, World,
 };
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::{Millis, TimingCase};
@@ -75,14 +75,7 @@ impl ModelAdapter for Adapter {
             disable_force_detach: given.disable_force_detach_on_timeout,
             ..model::InitialState::default()
         });
-        world.map_err(|error| {
-            given.location.error(match error {
-                InvalidInitialState::DuplicateName(name) => format!("duplicate name `{name}`"),
-                InvalidInitialState::UnknownName(name) => {
-                    format!("`{name}` is referenced but not defined")
-                }
-            })
-        })
+        world.map_err(|error| given.location.error(error.to_string()))
     }
 
     fn setup(given: &Given) -> Vec<Spanned<Action>> {

@@ -3,7 +3,7 @@
 mod facts;
 mod input;
 
-use super::topology::{find_id, id_from_index, placement_error, resolve_domains, resolve_needs};
+use super::topology::{find_id, id_from_index, resolve_domains, resolve_needs};
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{NameRef, Names};
@@ -70,7 +70,7 @@ impl ModelAdapter for Adapter {
             .map(|domain| domain.to_model())
             .collect();
         let placement = Placement::new(domains, members, links.collect::<Result<_>>()?)
-            .map_err(|error| given.location.error(placement_error(&error)))?;
+            .map_err(|error| given.location.error(error.to_string()))?;
 
         let settings = match &given.settings {
             Some(settings) => resolve_settings(settings)?,

@@ -5,7 +5,7 @@ use crate::format::{Keyword, Name, NameRef, Set};
 use crate::runner::{Context, ModelAdapter};
 use crate::yaml::Spanned;
 use serde::Deserialize;
-use tsunagu_model::quorum::{self, Dependencies, DomainKind, Domains, InvalidPlacement, Numbered};
+use tsunagu_model::quorum::{self, Dependencies, DomainKind, Domains, Numbered};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -77,18 +77,4 @@ pub(super) fn resolve_domains<'a, M: ModelAdapter>(
         domains = domains.with(context.resolve_latest("domain", name, None, known, nonexistent)?);
     }
     Ok(domains)
-}
-
-pub(super) fn placement_error(error: &InvalidPlacement) -> String {
-    match error {
-        InvalidPlacement::DuplicateName(name) => format!("duplicate name `{name}`"),
-        InvalidPlacement::TooMany => format!(
-            "there can be at most {0} domains and {0} members",
-            Domains::CAPACITY
-        ),
-        InvalidPlacement::InvalidReference => {
-            "`needs` or `links` refers to an unknown domain or member".to_owned()
-        }
-        InvalidPlacement::NoVoter => "at least one member must be a voting member".to_owned(),
-    }
 }

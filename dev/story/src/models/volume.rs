@@ -129,10 +129,8 @@ fn initial_state(given: &Spanned<Given>) -> Result<model::InitialState> {
         name: node.name.get(),
         zone: node.zone.as_ref().map(Zone::get),
     });
-    model::InitialState::new(classes.collect(), nodes.collect(), Vec::new()).map_err(|duplicate| {
-        let message = format!("duplicate name `{}`", duplicate.0);
-        given.location.error(message)
-    })
+    model::InitialState::new(classes.collect(), nodes.collect(), Vec::new())
+        .map_err(|error| given.location.error(error.to_string()))
 }
 
 fn claim_spec(claim: &Claim, context: &Context<'_>) -> Result<ClaimSpec> {

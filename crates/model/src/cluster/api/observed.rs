@@ -474,7 +474,8 @@ impl Attachment {
 }
 
 /// An inconsistency in a cluster snapshot.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("invalid {kind} `{name}`: {problem}")]
 pub struct InvalidSnapshot {
     /// The kind of the invalid object, as `kubectl` abbreviates it: `pod`, `node`, `pvc` and so on.
     pub kind: &'static str,
@@ -485,14 +486,18 @@ pub struct InvalidSnapshot {
 }
 
 /// The problem with an object in a cluster snapshot.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SnapshotProblem {
     /// The object appears twice.
+    #[error("the object appears twice")]
     Duplicate,
     /// The object refers to a missing object with this kind and name.
+    #[error("the object refers to the missing {0} `{1}`")]
     MissingReference(&'static str, Name),
     /// The object is bound or running, but does not specify its PV, PVC or node.
+    #[error("the object is bound or running, but does not name its PV, PVC or node")]
     MissingBinding,
     /// The single-node volume is also attached to this node.
+    #[error("the single-node volume is also attached to node `{0}`")]
     MultiAttached(Name),
 }

@@ -24,11 +24,13 @@ pub enum Format {
 }
 
 /// An error from parsing a quantity.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 pub enum ParseQuantityError {
     /// The input is not a number with an optional suffix.
+    #[error("the quantity is not a number with an optional suffix")]
     Format,
     /// The suffix is unknown, as in `1K` or `1e`.
+    #[error("the quantity has an unknown suffix")]
     Suffix,
 }
 

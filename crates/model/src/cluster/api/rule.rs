@@ -4,7 +4,8 @@ use super::event::ObjectRefs;
 use crate::rules;
 
 /// The reason why a command was rejected.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, thiserror::Error)]
+#[error("{rule}")]
 pub struct Rejection {
     /// The rule that rejected the command.
     pub rule: Rule,

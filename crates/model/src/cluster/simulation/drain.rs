@@ -32,13 +32,16 @@ pub struct DisruptionBudget {
 }
 
 /// The reason why a pod blocks a drain indefinitely.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DrainBlocker {
     /// Evicting the pod would violate this PodDisruptionBudget.
+    #[error("evicting the pod would violate the PodDisruptionBudget `{0}`")]
     Budget(Name),
     /// Several PodDisruptionBudgets cover the pod, which the eviction API does not support.
+    #[error("several PodDisruptionBudgets cover the pod")]
     MultipleBudgets,
     /// The pod was evicted or deleted, but stays Terminating.
+    #[error("the pod stays Terminating")]
     StuckTerminating,
 }
 

@@ -36,11 +36,13 @@ pub struct InitialState {
 }
 
 /// An error in the initial state.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidInitialState {
     /// Two objects of the same kind have this name.
+    #[error("duplicate name `{0}`")]
     DuplicateName(Name),
     /// No driver, PV or node has this name.
+    #[error("`{0}` is referenced but not defined")]
     UnknownName(Name),
 }
 
