@@ -132,7 +132,7 @@ pub fn playground_link(bytes: &[u8]) {
             drafts: [].into(),
             stop_at: None,
         };
-        let Reply::Opened(task, update) = engine.respond(Request::Open(opening), drop) else {
+        let Reply::Opened { task, update } = engine.respond(Request::Open(opening), drop) else {
             panic!("every link opens, if only to an error")
         };
         if task.error.is_none() && !update.is_rejected {

@@ -190,7 +190,10 @@ impl Challenge {
         let steps = self.setup.iter().chain(&self.solution).chain(&self.mistake);
         step_files
             .chain(&self.files)
-            .map(|(name, text)| Input::Save(name.clone(), text.clone()))
+            .map(|(name, text)| Input::Save {
+                name: name.clone(),
+                text: text.clone(),
+            })
             .chain(steps.map(ScriptStep::input))
     }
 

@@ -195,7 +195,10 @@ impl Session {
         if self.is_full() {
             return false;
         }
-        let entry = self.record(Input::Save(name.into(), text.into()));
+        let entry = self.record(Input::Save {
+            name: name.into(),
+            text: text.into(),
+        });
         entry.output.status == Status::Success
     }
 

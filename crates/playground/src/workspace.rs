@@ -148,7 +148,7 @@ impl Workspace {
             Input::Interrupt => return Some(Vec::new()),
             Input::EndOfFile => true,
             Input::Run(line) => editor::saves(line),
-            Input::Click(_) | Input::Save(..) => false,
+            Input::Click(_) | Input::Save { .. } => false,
         };
         let mut saves = self.unsaved(files);
         if saves

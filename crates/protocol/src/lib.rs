@@ -10,8 +10,8 @@ mod view;
 
 pub use permalink::{EXAMPLE, FORMAT_VERSION, INTRO, Permalink, page_file};
 pub use view::{
-    Block, Debrief, Difficulty, Entry, Listing, Progress, Status, Step, Task, View, is_command,
-    quoted_commands,
+    Block, ChecklistItem, Debrief, Difficulty, Entry, Listing, Progress, Status, Step, Task, View,
+    is_command, quoted_commands,
 };
 
 use picture::Frame;
@@ -36,8 +36,13 @@ pub enum Input {
     Interrupt,
     /// Pressed Ctrl-D.
     EndOfFile,
-    /// Saved the file with this name and these contents.
-    Save(String, String),
+    /// Saved a file in the editor.
+    Save {
+        /// The name of the file.
+        name: String,
+        /// The whole text of the file.
+        text: String,
+    },
 }
 
 impl Input {
@@ -55,7 +60,7 @@ impl Input {
     pub fn size(&self) -> usize {
         match self {
             Input::Run(text) | Input::Click(text) => text.len(),
-            Input::Save(name, text) => name.len() + text.len(),
+            Input::Save { name, text } => name.len() + text.len(),
             Input::Interrupt | Input::EndOfFile => 0,
         }
     }
@@ -137,12 +142,22 @@ pub enum Request {
     Open(Opening),
     /// Changes it.
     Change(Change),
-    /// Replaces the draft of the file with this name by this text.
-    Edit(String, String),
+    /// Replaces the draft of a file.
+    Edit {
+        /// The name of the file.
+        name: String,
+        /// The whole text of the file.
+        text: String,
+    },
     /// The words that can replace the last word of this line.
     Complete(String),
-    /// The problem of the manifest with this name and this text.
-    CheckManifest(String, String),
+    /// Asks for the error in a manifest, if it has one.
+    CheckManifest {
+        /// The name of the file.
+        name: String,
+        /// The whole text of the file.
+        text: String,
+    },
     /// The problem of this challenge file.
     CheckChallenge(String),
     /// The parts of a link.
@@ -165,13 +180,23 @@ pub enum Reply {
     /// is the challenge's setup.
     Stage(usize),
     /// For [`Request::Open`].
-    Opened(Rc<Task>, Update),
+    Opened {
+        /// The challenge of the new session.
+        task: Rc<Task>,
+        /// The state of the new session.
+        update: Update,
+    },
     /// For [`Request::Change`].
     Changed(Update),
     /// For [`Request::Edit`].
     Edited,
-    /// The line, and its sorted completions.
-    Completed(String, Rc<[String]>),
+    /// For [`Request::Complete`].
+    Completed {
+        /// The command line in the request.
+        line: String,
+        /// The words that can replace the line's last word, sorted.
+        words: Rc<[String]>,
+    },
     /// The first line of a file's error, if it has one.
     Checked(Option<String>),
     /// For [`Request::Share`].
@@ -208,8 +233,8 @@ pub struct Update {
 /// The parts of a link for somebody else.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Shared {
-    /// The [`Permalink::start`] and the text of a challenge that the receiver does not have.
-    pub challenge: Option<(String, Rc<str>)>,
+    /// The challenge, if the link has to carry it because the recipient does not have it.
+    pub challenge: Option<PackedChallenge>,
     /// The names of all files in the challenge, hidden ones too, separated by commas.
     pub files: String,
     /// The [`Permalink::steps`].
@@ -218,4 +243,13 @@ pub struct Shared {
     pub has_secret: bool,
     /// Whether it has every draft. One can be too large, or the session full.
     pub is_complete: bool,
+}
+
+/// A challenge file that a link carries.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct PackedChallenge {
+    /// The compressed file, as a [`Permalink::start`].
+    pub start: String,
+    /// The text of the file.
+    pub source: Rc<str>,
 }

@@ -25,10 +25,10 @@ pub struct Picture {
     pub has_lost_quorum: bool,
     /// The number of pods, nodes and disks for which there is no room. Idle nodes do not count.
     pub omitted: usize,
-    /// The switches for each selection.
-    pub switches: Vec<(Option<Selection>, Vec<Switch>)>,
-    /// What the last request has moved between a [`Disk::id`] and a [`Pod::id`].
-    pub transfers: Vec<(usize, usize, Transfer)>,
+    /// The switches that the page shows, for each possible selection.
+    pub switch_groups: Vec<SwitchGroup>,
+    /// The writes and the refused attaches of the last request, which the page animates.
+    pub transfers: Vec<Transfer>,
 }
 
 /// A part of a label. The page puts a space between the parts.
@@ -163,8 +163,8 @@ pub struct Pod {
     pub look: Look,
     /// Its status, and how the truth differs.
     pub status: Vec<Span>,
-    /// The path and the state of each of its mounts of a PV.
-    pub mounts: Vec<(String, Wire)>,
+    /// The pod's mounts of PVs.
+    pub mounts: Vec<Mount>,
     /// Its files outside PVs.
     pub files: Vec<PodFile>,
     /// Its sandbox's owner, and the budget that blocks its eviction.
@@ -175,6 +175,15 @@ pub struct Pod {
     pub is_changed: bool,
     /// Whether the step of the frame stops, removes or starts it.
     pub is_active: bool,
+}
+
+/// A PV's mount in a pod.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Mount {
+    /// The mount path in the container.
+    pub path: String,
+    /// The state of the mount.
+    pub wire: Wire,
 }
 
 /// How a pod is drawn.
@@ -206,6 +215,15 @@ pub struct PodFile {
     pub is_lost: bool,
 }
 
+/// The switches that the page shows while one part of the picture is selected.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct SwitchGroup {
+    /// The selected part, or `None` if nothing is selected.
+    pub selection: Option<Selection>,
+    /// The switches, in the order in which they are shown.
+    pub switches: Vec<Switch>,
+}
+
 /// A control that runs `sim ACTION OPERAND`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Switch {
@@ -232,11 +250,22 @@ pub enum SimCommand {
     FailDriver,
 }
 
-/// What has passed between a volume and a pod.
+/// An event between a disk and a pod, which the page shows as a moving token.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum Transfer {
-    /// The volume was refused, because another node has it.
+pub struct Transfer {
+    /// The [`Disk::id`].
+    pub disk: usize,
+    /// The [`Pod::id`].
+    pub pod: usize,
+    /// What happened.
+    pub kind: TransferKind,
+}
+
+/// The event that a [`Transfer`] shows.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum TransferKind {
+    /// The volume could not be attached for the pod, because it is attached to another node.
     Refusal,
-    /// The pod has written to it.
+    /// The pod has written to the volume.
     Write,
 }

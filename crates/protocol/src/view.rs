@@ -13,8 +13,8 @@ pub struct Task {
     pub title: String,
     /// The situation and the task.
     pub description: String,
-    /// The sentence and the instruction of each check.
-    pub checks: Vec<(String, Option<String>)>,
+    /// The checks that make up the goal.
+    pub checks: Vec<ChecklistItem>,
     /// Whether the checks are steps.
     pub is_guided: bool,
     /// The hints.
@@ -33,6 +33,15 @@ pub struct Task {
     pub error: Option<String>,
     /// The built-in starts: the challenges in the order of the course, and then those without a goal.
     pub course: Rc<[Listing]>,
+}
+
+/// The texts of one check of a challenge.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct ChecklistItem {
+    /// The sentence that states what the reader has to achieve.
+    pub text: String,
+    /// How to achieve it. The page shows this only for the first check that fails.
+    pub instruction: Option<String>,
 }
 
 /// Returns whether a span of code in the prose of a [`Task`] is a command that the reader can run.
@@ -176,7 +185,9 @@ impl Progress {
     /// Returns whether there are checks, and all of them pass without a trap.
     #[must_use]
     pub fn is_solved(&self) -> bool {
-        !self.passed.is_empty() && self.leading() == self.passed.len() && self.trap.is_none()
+        !self.passed.is_empty()
+            && self.completed_steps() == self.passed.len()
+            && self.trap.is_none()
     }
 
     /// Returns whether it is solved, or data is lost.
@@ -193,7 +204,7 @@ impl Progress {
 
     /// Returns the number of checks before the first one that fails.
     #[must_use]
-    pub fn leading(&self) -> usize {
+    pub fn completed_steps(&self) -> usize {
         self.passed.iter().take_while(|it| **it).count()
     }
 }

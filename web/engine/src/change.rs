@@ -40,7 +40,7 @@ fn submit(workspace: &mut Workspace, inputs: Vec<Input>) -> Update {
 
     let session = workspace.session();
     let new_entries = session.entries().iter().skip(shown.entries().len());
-    let mut commands = new_entries.filter(|entry| !matches!(entry.input, Input::Save(..)));
+    let mut commands = new_entries.filter(|entry| !matches!(entry.input, Input::Save { .. }));
     Update {
         is_change: commands.any(|entry| entry.is_change),
         is_rejected: !is_accepted,

@@ -64,10 +64,13 @@ impl Engine {
         Ok(match request {
             Request::Open(opening) => {
                 let (task, update) = self.open(opening, on_stage);
-                Reply::Opened(task.into(), update)
+                Reply::Opened {
+                    task: task.into(),
+                    update,
+                }
             }
             Request::Change(change) => Reply::Changed(change::apply(workspace?, change)),
-            Request::Edit(name, text) => {
+            Request::Edit { name, text } => {
                 workspace?.edit(&name, &text);
                 Reply::Edited
             }
@@ -76,9 +79,11 @@ impl Engine {
                     Ok(workspace) => view::completions(workspace.session().terminal(), &line),
                     Err(_) => Rc::default(),
                 };
-                Reply::Completed(line, words)
+                Reply::Completed { line, words }
             }
-            Request::CheckManifest(name, text) => checked(Terminal::manifest_error(&name, &text)),
+            Request::CheckManifest { name, text } => {
+                checked(Terminal::manifest_error(&name, &text))
+            }
             Request::CheckChallenge(text) => checked(Challenge::parse(&text).err()),
             Request::Share { with_steps } => {
                 let link = share::link(workspace?, self.source.as_ref(), with_steps);

@@ -21,7 +21,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
 use tsunagu_model::cluster::{Blocker, Pod, PodId, World};
 use tsunagu_playground::{Cluster, PodDetails, PodFile, Session, Terminal, status};
-use tsunagu_protocol::picture::{Picture, Selection, Span};
+use tsunagu_protocol::picture::{Picture, Selection, Span, SwitchGroup};
 
 /// How many stuck pods are explained.
 const MAX_REASONS: usize = 2;
@@ -75,12 +75,15 @@ impl<'a> Scene<'a> {
         let cluster = self.session.terminal().cluster();
         let qualifiers = Qualifiers::new();
         let painter = Painter::new(self, cluster, &[], &qualifiers);
-        let switches = selections(cluster).into_iter().map(|selection| {
+        let switch_groups = selections(cluster).into_iter().map(|selection| {
             let switches = painter.switches(selection.as_ref());
-            (selection, switches)
+            SwitchGroup {
+                selection,
+                switches,
+            }
         });
         Picture {
-            switches: switches.collect(),
+            switch_groups: switch_groups.collect(),
             transfers: painter.transfers(shown.terminal().cluster()),
             ..painter.picture()
         }

@@ -7,14 +7,17 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use tsunagu_playground::packing::pack;
 use tsunagu_playground::{Challenge, Session, Workspace};
-use tsunagu_protocol::{Input, Permalink, Shared};
+use tsunagu_protocol::{Input, PackedChallenge, Permalink, Shared};
 
 /// Returns the parts of a link to the unsolved challenge or, `with_steps`, to the current moment.
 /// `source` is the challenge file, if the link has to carry it.
 pub(crate) fn link(workspace: &Workspace, source: Option<&Rc<str>>, with_steps: bool) -> Shared {
     let session = workspace.session();
     let mut shared = Shared {
-        challenge: source.map(|source| (packed(source), source.clone())),
+        challenge: source.map(|source| PackedChallenge {
+            start: packed(source),
+            source: source.clone(),
+        }),
         files: clip(&file_names(session.challenge()), MESSAGE_LENGTH),
         steps: String::new(),
         has_secret: source.is_some_and(|source| session.challenge_has_secret(source)),
@@ -60,7 +63,7 @@ fn with_all_drafts(workspace: &Workspace) -> Result<Session, Refusal> {
 fn file_names(challenge: &Challenge) -> String {
     let mut names = BTreeSet::new();
     for input in challenge.inputs() {
-        if let Input::Save(name, _) = input {
+        if let Input::Save { name, .. } = input {
             names.insert(name);
         }
     }

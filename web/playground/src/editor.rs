@@ -63,7 +63,10 @@ impl OpenFile {
             return Some(Request::CheckChallenge(text));
         }
         let has_manifest = self.is_manifest() && !text.trim().is_empty();
-        has_manifest.then(|| Request::CheckManifest(self.name.clone(), text))
+        has_manifest.then(|| Request::CheckManifest {
+            name: self.name.clone(),
+            text,
+        })
     }
 }
 
@@ -88,11 +91,9 @@ pub(crate) fn Editor(pane: &PaneProps) -> Html {
         }
     };
     let name = file.name.clone();
-    let oninput = dispatch.reform(move |event: InputEvent| {
-        Action::Edit(
-            name.clone(),
-            event.target_unchecked_into::<HtmlTextAreaElement>().value(),
-        )
+    let oninput = dispatch.reform(move |event: InputEvent| Action::Edit {
+        name: name.clone(),
+        text: event.target_unchecked_into::<HtmlTextAreaElement>().value(),
     });
     html! {
         <div class="file-editor" data-open={state.is_editor_open().to_string()} {onkeydown}>

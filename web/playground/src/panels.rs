@@ -5,7 +5,7 @@ use crate::backup::download;
 use crate::state::{Action, Panel, SOURCE};
 use crate::text::Text;
 use std::rc::Rc;
-use tsunagu_protocol::{Change, Permalink, Shared};
+use tsunagu_protocol::{Change, PackedChallenge, Permalink, Shared};
 use tsunagu_ui::components::Button;
 use tsunagu_ui::{Label, clipboard};
 use wasm_bindgen::JsCast;
@@ -37,7 +37,7 @@ pub(crate) fn Share(
         start: shared
             .challenge
             .as_ref()
-            .map_or(&state.target.name, |it| &it.0),
+            .map_or(&state.target.name, |packed| &packed.start),
         steps: &shared.steps,
     };
     let (url, fits) = (
@@ -110,7 +110,7 @@ pub(crate) fn Share(
                 // Safari allows copying only during a click, which has ended when the engine answers.
                 <Button action="copy" onclick={copy}>{ Label::Copy.text(lang) }</Button>
             }
-            if let Some((_, source)) = shared.challenge.clone() {
+            if let Some(PackedChallenge { source, .. }) = shared.challenge.clone() {
                 <Button action="download" onclick={move |()| { download(SOURCE, &source); }}>{ Text::Download.text(lang) }</Button>
             }
             <Button action="close" onclick={onclose}>{ Text::Close.text(lang) }</Button>

@@ -16,7 +16,7 @@ use layout::Layout;
 use std::rc::Rc;
 use tsunagu_figures::figure::motion::{Cue, Direction, Motion, Token};
 use tsunagu_i18n::Lang;
-use tsunagu_protocol::picture::{self, Frame, Transfer};
+use tsunagu_protocol::picture::{self, Frame, Transfer, TransferKind};
 use tsunagu_protocol::{Input, View};
 use tsunagu_ui::components::{Button, Switch};
 use yew::prelude::*;
@@ -51,9 +51,9 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
         .frame()
         .map_or(&view.picture, |frame| &frame.picture);
     let cues: Rc<[Cue]> = shown.transfers.iter().map(cue).collect();
-    let mut switches = view.picture.switches.iter();
-    let switches = switches.find(|(selected, _)| *selected == *selection);
-    let switches = switches.into_iter().flat_map(|(_, switches)| switches);
+    let mut groups = view.picture.switch_groups.iter();
+    let group = groups.find(|group| group.selection == *selection);
+    let switches = group.into_iter().flat_map(|group| &group.switches);
     let canvas = Canvas {
         controls: dispatch.as_ref().map(|dispatch| Controls {
             selection,
@@ -132,10 +132,10 @@ fn switch(switch: &picture::Switch, dispatch: &Callback<Action>) -> Html {
     }
 }
 
-fn cue((disk, pod, transfer): &(usize, usize, Transfer)) -> Cue {
-    let (token, direction) = match transfer {
-        Transfer::Refusal => (Token::Rejected, Direction::Bounce),
-        Transfer::Write => (Token::Data, Direction::Backward),
+fn cue(Transfer { disk, pod, kind }: &Transfer) -> Cue {
+    let (token, direction) = match kind {
+        TransferKind::Refusal => (Token::Rejected, Direction::Bounce),
+        TransferKind::Write => (Token::Data, Direction::Backward),
     };
     let route = [
         format!("[data-disk='{disk}'] :is(.file-disk, .pvc)"),

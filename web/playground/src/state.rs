@@ -151,11 +151,20 @@ pub(crate) enum Action {
     /// The prompt has taken over the text of the prerendered one.
     TakeOver(String),
     /// The text of this file has changed in the editor.
-    Edit(String, String),
+    Edit {
+        name: String,
+        text: String,
+    },
     /// Replaces the text of this file, and shows it.
-    Replace(String, String),
+    Replace {
+        name: String,
+        text: String,
+    },
     /// The author has changed the text at this path of keys in the challenge file.
-    Describe(&'static [&'static str], String),
+    Describe {
+        path: &'static [&'static str],
+        text: String,
+    },
 
     /// Focuses the prompt, unless that would open a keyboard over the task.
     FocusPrompt,
@@ -181,9 +190,9 @@ impl Action {
             Action::Change(_)
                 | Action::Type(_)
                 | Action::Fill(_)
-                | Action::Edit(..)
-                | Action::Replace(..)
-                | Action::Describe(..)
+                | Action::Edit { .. }
+                | Action::Replace { .. }
+                | Action::Describe { .. }
                 | Action::Offer(_)
                 | Action::Toggle(_)
         )
@@ -314,13 +323,13 @@ impl State {
                 self.work.fill_line(line);
                 self.save(cx);
             }
-            Action::Edit(name, text) => self.edit(&name, &text, cx),
-            Action::Replace(name, text) => {
+            Action::Edit { name, text } => self.edit(&name, &text, cx),
+            Action::Replace { name, text } => {
                 self.edit(&name, &text, cx);
                 self.show_file(name);
                 self.screen.focus = Some(Field::Editor);
             }
-            Action::Describe(path, text) => self.describe(path, &text, cx),
+            Action::Describe { path, text } => self.describe(path, &text, cx),
 
             Action::FocusPrompt => self.focus_with_mouse(Field::Prompt, cx),
             Action::Focused => self.screen.focus = None,
@@ -425,7 +434,10 @@ impl State {
             _ => {
                 self.work.drafts.insert(name.into(), Draft::new(text));
                 self.files.insert(name.into(), text.into());
-                self.queue.push(Request::Edit(name.into(), text.into()));
+                self.queue.push(Request::Edit {
+                    name: name.into(),
+                    text: text.into(),
+                });
             }
         }
         self.screen.panel = None;
@@ -485,7 +497,11 @@ impl State {
     /// Returns the instruction of the first check that fails, if it has one.
     pub(crate) fn instruction(&self) -> Option<&str> {
         let progress = Some(self.progress()).filter(|progress| !progress.is_over())?;
-        self.task.checks.get(progress.leading())?.1.as_deref()
+        self.task
+            .checks
+            .get(progress.completed_steps())?
+            .instruction
+            .as_deref()
     }
 
     /// Returns whether the step that a guided challenge shows may have been taken already.

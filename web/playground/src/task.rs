@@ -24,7 +24,7 @@ pub(crate) fn Task(pane: &PaneProps) -> Html {
         state, dispatch, ..
     } = pane;
     let (task, progress) = (&state.task, state.progress());
-    let step = task.is_guided.then(|| progress.leading());
+    let step = task.is_guided.then(|| progress.completed_steps());
 
     // Each of these starts a new text, which is read from its top.
     let root = use_node_ref();

@@ -55,7 +55,7 @@ impl ScriptStep {
         match self.clone() {
             ScriptStep::Run(line) | ScriptStep::Try { r#try: line } => Input::Run(line),
             ScriptStep::Aside { aside } => Input::Click(aside),
-            ScriptStep::Save { file, text } => Input::Save(file, text),
+            ScriptStep::Save { file, text } => Input::Save { name: file, text },
             ScriptStep::Press {
                 press: ControlKey::CtrlC,
             } => Input::Interrupt,

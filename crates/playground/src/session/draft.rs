@@ -119,8 +119,9 @@ impl Session {
     fn is_created_in_editor(&self, name: &str) -> bool {
         let has_file = |terminal: &Terminal| terminal.files().contains_key(name);
         let first = self.entries().iter().find(|entry| has_file(&entry.after));
-        first
-            .is_some_and(|entry| matches!(entry.input, Input::Save(..)) && !has_file(&entry.before))
+        first.is_some_and(|entry| {
+            matches!(entry.input, Input::Save { .. }) && !has_file(&entry.before)
+        })
     }
 
     /// Repeats the entries on another terminal, each at its original time.
@@ -131,7 +132,7 @@ impl Session {
         };
         for entry in self.entries() {
             // Only the last version of a file before a command is saved, by `catch_up`.
-            let is_save = matches!(entry.input, Input::Save(..));
+            let is_save = matches!(entry.input, Input::Save { .. });
             if is_save || (detail == Detail::Concise && entry.only_reads()) {
                 continue;
             }
@@ -167,7 +168,7 @@ impl Recorder {
             Input::Run(line) if status == Status::Success => ScriptStep::Run(line),
             Input::Run(line) => ScriptStep::Try { r#try: line },
             Input::Click(aside) => ScriptStep::Aside { aside },
-            Input::Save(file, text) => ScriptStep::Save { file, text },
+            Input::Save { name: file, text } => ScriptStep::Save { file, text },
             Input::Interrupt => ScriptStep::Press {
                 press: ControlKey::CtrlC,
             },
@@ -187,7 +188,7 @@ impl Recorder {
         let files = self.terminal.files();
         for (name, text) in target.files() {
             if files.get(&name) != Some(&text) {
-                self.push(Input::Save(name, text));
+                self.push(Input::Save { name, text });
             }
         }
     }

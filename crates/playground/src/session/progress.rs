@@ -51,7 +51,7 @@ impl Session {
         }
         // A loss hides the steps, but does not take them back.
         let done_earlier = self.entries().last().map_or(0, |entry| entry.steps_done);
-        self.progress().leading().max(done_earlier)
+        self.progress().completed_steps().max(done_earlier)
     }
 
     fn run_checks(&self) -> Progress {

@@ -108,7 +108,7 @@ impl Session {
 impl Entry {
     /// Returns whether it has saved a file for the command after it, and is undone with that.
     fn belongs_to_next(&self) -> bool {
-        let Input::Save(name, _) = &self.input else {
+        let Input::Save { name, .. } = &self.input else {
             return false;
         };
         // Undoing the end of `vi` returns to the editor, with the text that was saved.

@@ -36,7 +36,7 @@ fn secrets(terminal: &Terminal) -> impl Iterator<Item = &Object> {
 fn mention_secret(inputs: impl Iterator<Item = Input>) -> bool {
     let texts: Vec<_> = inputs
         .map(|input| match input {
-            Input::Save(_, text) => text,
+            Input::Save { text, .. } => text,
             input => input.line().into(),
         })
         .collect();

@@ -70,7 +70,7 @@ impl Session {
                 "The solution loses data. {loss}"
             ));
         }
-        if let Some(check) = self.challenge.checks.get(progress.leading()) {
+        if let Some(check) = self.challenge.checks.get(progress.completed_steps()) {
             let text = check.text.get(self.terminal.lang());
             let output = run_script(&check.command, &self.terminal).text;
             return Err(localized!(

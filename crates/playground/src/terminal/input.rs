@@ -23,7 +23,7 @@ impl Terminal {
     pub(crate) fn perform(&mut self, input: &Input) -> Output {
         let earlier_changes = self.cluster.activity.changes();
         let mut output = self.receive(input);
-        if !matches!(input, Input::Save(..)) {
+        if !matches!(input, Input::Save { .. }) {
             self.catch_up_if_changed(earlier_changes);
         }
         output.text += &self.take_notes();
@@ -37,7 +37,7 @@ impl Terminal {
             Input::Click(command) => self.run_aside(command),
             Input::Interrupt => self.press_key(Terminal::interrupt),
             Input::EndOfFile => self.press_key(Terminal::close_input),
-            Input::Save(name, text) => self.write_file(name, text),
+            Input::Save { name, text } => self.write_file(name, text),
         }
     }
 

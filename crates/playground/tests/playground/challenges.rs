@@ -498,23 +498,26 @@ fn the_steps_of_a_guided_challenge_count_in_order() {
     let steps = solution("first-volume");
     let mut session = start("first-volume");
     for (done, line) in steps.iter().enumerate() {
-        assert_eq!(session.progress().leading(), done);
+        assert_eq!(session.progress().completed_steps(), done);
         session.push(Input::Run(line.clone()));
     }
     assert!(session.progress().is_solved());
     session.undo();
-    assert_eq!(session.progress().leading(), 6);
+    assert_eq!(session.progress().completed_steps(), 6);
     // A step that only reads is saved, even after an undo.
     let mut repeated = play("first-volume", &steps[..1]);
     repeated.undo();
     repeated.push(Input::Run(steps[0].clone()));
     let replayed = start("first-volume").replay(&repeated.encode(), |_| true);
-    assert_eq!(replayed.expect("it replays").progress().leading(), 1);
+    assert_eq!(
+        replayed.expect("it replays").progress().completed_steps(),
+        1
+    );
     // The manifest with the volume does not exist before its step.
     for (order, done) in [(&[2, 0][..], 1), (&[1, 0], 1), (&[0, 1, 2, 4, 5], 3)] {
         let lines = Vec::from_iter(order.iter().map(|it| &steps[*it]));
         assert_eq!(
-            play("first-volume", &lines).progress().leading(),
+            play("first-volume", &lines).progress().completed_steps(),
             done,
             "{order:?}"
         );

@@ -42,7 +42,10 @@ fn record(session: &Session, source: &str) -> (String, Session) {
 #[test]
 fn an_outage_becomes_a_challenge_that_protects_its_file() {
     let mut session = start("one-file");
-    session.push(Input::Save("notes.txt".into(), "paged at 3\n".into()));
+    session.push(Input::Save {
+        name: "notes.txt".into(),
+        text: "paged at 3\n".into(),
+    });
     run(
         &mut session,
         &[
@@ -108,7 +111,10 @@ fn an_edit_can_be_recorded_and_the_comments_stay() {
         "      containers:",
         "      nodeName: node-a\n      containers:",
     );
-    session.push(Input::Save(name.into(), text));
+    session.push(Input::Save {
+        name: name.into(),
+        text,
+    });
     run(&mut session, &[""]);
     let (source, _) = record(&session, TEMPLATE);
     assert!(source.contains("# The preview runs") && !source.contains("kubectl patch"));

@@ -241,7 +241,10 @@ fn a_link_restores_every_moment() {
             "sleep 2m",
         ],
     );
-    session.push(Input::Save("new.yaml".into(), APP.into()));
+    session.push(Input::Save {
+        name: "new.yaml".into(),
+        text: APP.into(),
+    });
     session.push(Input::Run("k apply -f new.yaml".into()));
     for position in (0..=session.entries().len()).step_by(stride(2)) {
         session.seek(position);
@@ -305,10 +308,10 @@ fn edit_waits_for_the_editor() {
         .expect("it waits")
         .to_owned();
     let text = session.terminal().files()[&name].clone();
-    session.push(Input::Save(
+    session.push(Input::Save {
         name,
-        text.replacen("  replicas: 1", "  replicas: 2", 1),
-    ));
+        text: text.replacen("  replicas: 1", "  replicas: 2", 1),
+    });
     session.push(Input::Run(String::new()));
     assert_eq!(
         session.entries()[2].output.text,
@@ -369,7 +372,10 @@ fn a_session_stops_at_its_limits() {
     assert_eq!(long.entries().len(), limits::INPUTS);
     long.undo();
     assert!(!long.is_full());
-    long.push(Input::Save("a".into(), "\n".repeat(limits::FILE_BYTES + 1)));
+    long.push(Input::Save {
+        name: "a".into(),
+        text: "\n".repeat(limits::FILE_BYTES + 1),
+    });
     assert_eq!(long.terminal().files().len(), 1);
 }
 

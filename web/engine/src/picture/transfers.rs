@@ -4,7 +4,7 @@ use super::Painter;
 use super::layout::Storage;
 use tsunagu_model::cluster::{Event, EventKind, PodId};
 use tsunagu_playground::Cluster;
-use tsunagu_protocol::picture::Transfer;
+use tsunagu_protocol::picture::{Transfer, TransferKind};
 
 /// How many transfers are animated.
 const MAX_TRANSFERS: usize = 4;
@@ -12,16 +12,24 @@ const MAX_TRANSFERS: usize = 4;
 impl Painter<'_> {
     /// Returns the position of a disk, the ID of a pod and the transfer, for each attach that has
     /// been refused since the state `shown`, and for each disk that has been written to.
-    pub(super) fn transfers(&self, shown: &Cluster) -> Vec<(usize, usize, Transfer)> {
+    pub(super) fn transfers(&self, shown: &Cluster) -> Vec<Transfer> {
         let events = self.cluster.events().skip(shown.events().count());
         let refusals = events.filter_map(|event| {
             let (disk, pod) = self.refusal(event)?;
-            Some((disk, pod.index(), Transfer::Refusal))
+            Some(Transfer {
+                disk,
+                pod: pod.index(),
+                kind: TransferKind::Refusal,
+            })
         });
         let disks = self.layout.storage.iter().enumerate();
         let writes = disks.filter_map(|(position, disk)| {
             let pod = self.writer(disk, shown)?;
-            Some((position, pod.index(), Transfer::Write))
+            Some(Transfer {
+                disk: position,
+                pod: pod.index(),
+                kind: TransferKind::Write,
+            })
         });
         refusals.chain(writes).take(MAX_TRANSFERS).collect()
     }

@@ -7,7 +7,7 @@ use crate::steps::Verb;
 use crate::view::{LABEL_LENGTH, clip};
 use tsunagu_model::cluster::{Blocker, Pod, PodId, PodPhase, VolumeId};
 use tsunagu_model::names::NodeId;
-use tsunagu_protocol::picture::Wire;
+use tsunagu_protocol::picture::{Mount, Wire};
 
 /// How many mounts of one pod are drawn.
 const MAX_MOUNTS: usize = 3;
@@ -34,13 +34,14 @@ impl Painter<'_> {
     }
 
     /// Returns the path and the state of a pod's mount of each disk that is drawn.
-    pub(super) fn mounts(&self, id: PodId, pod: &Pod, blockers: &[Blocker]) -> Vec<(String, Wire)> {
+    pub(super) fn mounts(&self, id: PodId, pod: &Pod, blockers: &[Blocker]) -> Vec<Mount> {
         let disks = self.layout.storage.iter();
         disks
             .filter(|disk| disk.is_used_by(pod))
             .filter_map(|disk| {
                 let path = clip(self.mount_path(disk, id)?, LABEL_LENGTH);
-                Some((path, self.mount(disk, id, pod, blockers)))
+                let wire = self.mount(disk, id, pod, blockers);
+                Some(Mount { path, wire })
             })
             .take(MAX_MOUNTS)
             .collect()

@@ -1,7 +1,9 @@
 //! The steps that a change plays, and what the picture shows and leaves out.
 
 use super::*;
-use tsunagu_protocol::picture::{Disk, Look, Machine, Picture, Pod, Span, Transfer, Wire};
+use tsunagu_protocol::picture::{
+    Disk, Look, Machine, Mount, Picture, Pod, Span, Transfer, TransferKind, Wire,
+};
 
 const TAINT: &str = "kubectl taint node node-a node.kubernetes.io/out-of-service=a:NoExecute";
 
@@ -279,7 +281,7 @@ fn each_frame_marks_the_line_that_its_step_makes_or_removes() {
     let lines = |picture: &Picture| -> Vec<_> {
         let slots = picture.machines.iter().map(|machine| machine.slots.first());
         let lines = slots.flat_map(|slot| {
-            let mount = slot.and_then(|slot| Some(slot.pod.as_ref()?.mounts[0].1));
+            let mount = slot.and_then(|slot| Some(slot.pod.as_ref()?.mounts[0].wire));
             [slot.and_then(|slot| slot.wires[0]), mount]
         });
         lines.collect()
@@ -382,7 +384,10 @@ fn the_picture_shows_the_symptom() {
     );
     assert_eq!(
         pods(&first_screen("outside-mount"))[0].mounts,
-        [("/data".into(), Wire::Connected)]
+        [Mount {
+            path: "/data".into(),
+            wire: Wire::Connected
+        }]
     );
     for (start, expected) in [
         (
@@ -453,7 +458,14 @@ fn a_host_path_is_a_separate_disk_on_each_node() {
     let wires: Vec<_> = slots.map(|slot| &slot.wires[..]).collect();
     let connected = Some(Wire::Connected);
     assert_eq!(wires, [[connected, None], [None, connected]]);
-    assert_eq!(picture.transfers, [(1, 1, Transfer::Write)]);
+    assert_eq!(
+        picture.transfers,
+        [Transfer {
+            disk: 1,
+            pod: 1,
+            kind: TransferKind::Write
+        }]
+    );
 }
 
 #[test]

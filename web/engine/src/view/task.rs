@@ -5,7 +5,7 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{CHALLENGES, Challenge, Check, FREE_PLAY, Prose, ScriptStep, Session};
-use tsunagu_protocol::{Debrief, Listing, Task};
+use tsunagu_protocol::{ChecklistItem, Debrief, Listing, Task};
 
 /// Returns [`Task::course`].
 ///
@@ -36,9 +36,9 @@ pub fn course(lang: Lang) -> Rc<[Listing]> {
 pub(crate) fn task(session: &Session) -> Task {
     let (challenge, lang) = (session.challenge(), session.terminal().lang());
     let text = |prose: &Prose| prose.get(lang).to_owned();
-    let checklist_item = |check: &Check| {
-        let sentence = clip(check.text.get(lang), LABEL_LENGTH);
-        (sentence, check.instruction.as_ref().map(text))
+    let checklist_item = |check: &Check| ChecklistItem {
+        text: clip(check.text.get(lang), LABEL_LENGTH),
+        instruction: check.instruction.as_ref().map(text),
     };
     let debrief = challenge.debrief.as_ref().map(|debrief| Debrief {
         cause: text(&debrief.cause),

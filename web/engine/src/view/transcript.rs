@@ -46,7 +46,7 @@ fn show(index: usize, entry: &playground::Entry, lang: Lang) -> Entry {
         Input::Click(line) => format!("$ {line}"),
         Input::Interrupt => format!("{prompt} ^C"),
         Input::EndOfFile => format!("{prompt} ^D"),
-        Input::Save(name, _) => format!("# {name} {}", Text::Edited.text(lang)),
+        Input::Save { name, .. } => format!("# {name} {}", Text::Edited.text(lang)),
     };
     let is_successful_command = entry.is_command && output.status == Status::Success;
     let question = output.question.as_ref();

@@ -37,11 +37,11 @@ pub(super) fn tabs(
                     <Button action="open-file" pressed={is_open && name == file.name} onclick={send(Action::OpenFile(name.into()))}>{ name }</Button>
                 }
                 if !is_awaited {
-                    <Button action="new-file" aria_label={state.text(Text::NewFile)} onclick={send(Action::Replace(new_name, String::new()))}>{ "+" }</Button>
+                    <Button action="new-file" aria_label={state.text(Text::NewFile)} onclick={send(Action::Replace { name: new_name, text: String::new() })}>{ "+" }</Button>
                 }
             </div>
             if let Some(original) = original.filter(|_| is_open) {
-                <Button action="revert" onclick={send(Action::Replace(file.name.clone(), original.into()))}>{ state.text(Text::Revert) }</Button>
+                <Button action="revert" onclick={send(Action::Replace { name: file.name.clone(), text: original.into() })}>{ state.text(Text::Revert) }</Button>
             }
             if let Some((label, action)) = primary_action(state, file).filter(|_| is_open) {
                 <Button action="apply" onclick={send(action)}>{ state.text(label) }</Button>

@@ -6,7 +6,7 @@ use crate::text::Text;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
 use tsunagu_protocol::picture::{
-    Disk, Look, Machine, Object, PodFile, Selection, Slot, Span, Wire,
+    Disk, Look, Machine, Mount, Object, PodFile, Selection, Slot, Span, Wire,
 };
 use tsunagu_ui::components::{File, FileDisk, Icon, Shape, Writer};
 use tsunagu_ui::{unbroken, visually_hidden, with_word_breaks};
@@ -118,7 +118,7 @@ impl Canvas<'_> {
             <div key={pod.id} class="slot">
                 { self.describe_wires(slot, disks) }
                 <div class="mounts">
-                    for (path, wire) in &pod.mounts {
+                    for Mount { path, wire } in &pod.mounts {
                         <span class={<&str>::from(wire)}>{ breakable(path) }</span>
                     }
                 </div>

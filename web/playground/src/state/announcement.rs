@@ -61,8 +61,8 @@ impl State {
             return vec![message.title.into(), message.detail.into()];
         }
         let (progress, total) = (self.progress(), self.task.checks.len());
-        let index = progress.leading();
-        let Some((check, _)) = self.task.checks.get(index) else {
+        let index = progress.completed_steps();
+        let Some(check) = self.task.checks.get(index).map(|check| &check.text) else {
             return Vec::new();
         };
         let goal = if self.task.is_guided {

@@ -46,7 +46,9 @@ impl Queue {
                 .requests
                 .back()
                 .is_some_and(|last| match (last, &request) {
-                    (Request::Edit(old, _), Request::Edit(new, _)) => old == new,
+                    (Request::Edit { name: old, .. }, Request::Edit { name: new, .. }) => {
+                        old == new
+                    }
                     (Request::Change(_), _) => false,
                     _ => discriminant(last) == discriminant(&request),
                 });

@@ -34,7 +34,7 @@ impl State {
     pub(super) fn receive(&mut self, signal: Signal, cx: &mut Context<'_>) {
         match signal {
             // A hidden page has not followed another tab, and must not save over its work.
-            Signal::Reply(Reply::Opened(..) | Reply::Changed(_) | Reply::Recorded(_))
+            Signal::Reply(Reply::Opened { .. } | Reply::Changed(_) | Reply::Recorded(_))
                 if self.is_outdated(cx) =>
             {
                 self.reopen(cx);
@@ -98,10 +98,10 @@ impl State {
         };
         match reply {
             Reply::Stage(stage) => (self.queue.stage, self.queue.stage_elapsed) = (stage, 0),
-            Reply::Opened(task, update) => self.opened(task, update, cx),
+            Reply::Opened { task, update } => self.opened(task, update, cx),
             Reply::Changed(update) => self.changed(input, update, cx),
             Reply::Edited => {}
-            Reply::Completed(line, words) => self.completions = Rc::new((line, words)),
+            Reply::Completed { line, words } => self.completions = Rc::new((line, words)),
             Reply::Checked(problem) => self.problem = request.zip(problem),
             // The panel has been opened again, perhaps for another kind of link.
             Reply::Shared(_) if self.queue.has(|it| matches!(it, Request::Share { .. })) => {}
@@ -110,7 +110,7 @@ impl State {
             // The author has gone on typing.
             Reply::Recorded(_)
                 if request != self.record_request()
-                    || self.queue.has(|it| matches!(it, Request::Edit(..))) =>
+                    || self.queue.has(|it| matches!(it, Request::Edit { .. })) =>
             {
                 self.queue.requests.extend(self.record_request());
             }
@@ -155,7 +155,7 @@ impl State {
             ..
         } = update;
         for request in &self.queue.requests {
-            if let Request::Edit(name, text) = request {
+            if let Request::Edit { name, text } = request {
                 files.insert(name.clone(), text.as_str().into());
                 drafts.insert(name.clone(), Draft::new(text));
             }
@@ -254,8 +254,8 @@ impl State {
         }
         let entry = self.entry_since(before);
         // After a step of a guided challenge, the reader needs the next one more than the output.
-        let is_step =
-            self.task.is_guided && self.view.progress.leading() > before.progress.leading();
+        let is_step = self.task.is_guided
+            && self.view.progress.completed_steps() > before.progress.completed_steps();
         let has_succeeded = entry.is_some_and(|entry| entry.status == Status::Success);
         match (&before.edited_file, &self.view.edited_file) {
             (None, Some(_)) => {

@@ -137,7 +137,10 @@ fn a_frame_is_held_until_the_next_input() {
     for action in [
         Action::HoldNextFrame,
         Action::Type("k".into()),
-        Action::Edit("app.yaml".into(), "#".into()),
+        Action::Edit {
+            name: "app.yaml".into(),
+            text: "#".into(),
+        },
         Action::Offer(Vec::new()),
         Action::RunQuoted("ls".into()),
         Action::input(Input::Run(String::new())),
@@ -175,7 +178,10 @@ fn a_step_that_is_still_playing_is_not_run_twice() {
         page.dispatch(Action::RunQuoted(lines[index].line().into()));
     }
     assert_eq!(
-        (page.state.view.input_count, page.state.progress().leading()),
+        (
+            page.state.view.input_count,
+            page.state.progress().completed_steps()
+        ),
         (3, 3)
     );
     assert_eq!(
@@ -204,11 +210,14 @@ fn a_received_challenge_becomes_the_last_one_only_when_it_is_worked_on() {
 fn the_texts_of_an_author_do_not_take_back_their_commands() {
     let mut page = Page::open(PREVIEW, FakeBrowser::default());
     page.run("k cordon node-c");
-    page.dispatch(Action::Describe(&["title"], "Last night: #1".into()));
-    page.dispatch(Action::Describe(
-        &["debrief", "cause"],
-        "a\n\\\u{7f}\u{fffe}".into(),
-    ));
+    page.dispatch(Action::Describe {
+        path: &["title"],
+        text: "Last night: #1".into(),
+    });
+    page.dispatch(Action::Describe {
+        path: &["debrief", "cause"],
+        text: "a\n\\\u{7f}\u{fffe}".into(),
+    });
     page.dispatch(Action::Restart);
     let State { task, view, .. } = &page.state;
     assert_eq!(

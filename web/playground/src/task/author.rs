@@ -96,11 +96,9 @@ fn Field(props: &FieldProps) -> Html {
             area.set_value(text);
         }
     });
-    let oninput = dispatch.reform(move |event: InputEvent| {
-        Action::Describe(
-            path,
-            event.target_unchecked_into::<HtmlTextAreaElement>().value(),
-        )
+    let oninput = dispatch.reform(move |event: InputEvent| Action::Describe {
+        path,
+        text: event.target_unchecked_into::<HtmlTextAreaElement>().value(),
     });
     let onchange = dispatch.reform(|_| Action::Restart);
     html! { <label>{ label }<textarea ref={area} rows="1" maxlength={length.to_string()} disabled={is_stale} {oninput} {onchange} /></label> }

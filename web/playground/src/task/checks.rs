@@ -19,8 +19,11 @@ pub(super) fn checks(pane: &PaneProps) -> Html {
 }
 
 fn current_step(pane: &PaneProps) -> Option<Html> {
-    let (index, steps) = (pane.state.progress().leading(), &pane.state.task.checks);
-    let (text, _) = steps.get(index)?;
+    let (index, steps) = (
+        pane.state.progress().completed_steps(),
+        &pane.state.task.checks,
+    );
+    let text = &steps.get(index)?.text;
     Some(html! {
         <>
             <h3><small>{ format!("{}/{} ", index + 1, steps.len()) }</small>{ inline_code(text) }</h3>
@@ -41,8 +44,8 @@ fn check(pane: &PaneProps, index: usize) -> Html {
         <li data-passed={is_passed.to_string()}>
             <Icon {shape} />
             { visually_hidden(state.text(status)) }
-            <p>{ inline_code(&state.task.checks[index].0) }{ " " }{ reason(pane, index) }</p>
-            if index == progress.leading() { { instruction(pane) } }
+            <p>{ inline_code(&state.task.checks[index].text) }{ " " }{ reason(pane, index) }</p>
+            if index == progress.completed_steps() { { instruction(pane) } }
         </li>
     }
 }

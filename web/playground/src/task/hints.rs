@@ -50,9 +50,12 @@ fn step(input: &Input, dispatch: &Callback<Action>) -> Html {
         Input::Click(line) => send(&format!("{line:.100}")),
         Input::Interrupt => send("Ctrl-C"),
         Input::EndOfFile => send("Ctrl-D"),
-        Input::Save(name, text) => replaceable_button(
+        Input::Save { name, text } => replaceable_button(
             &format!("✎ {name:.100}"),
-            Action::Replace(name.clone(), text.clone()),
+            Action::Replace {
+                name: name.clone(),
+                text: text.clone(),
+            },
             dispatch,
         ),
     }
