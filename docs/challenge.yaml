@@ -33,7 +33,7 @@ files:
           volumes:
             - name: posts
               persistentVolumeClaim: {claimName: posts}
-# The commands that lead to the start.
+# The commands that create the starting state.
 setup:
   - kubectl apply -f app.yaml
   - kubectl exec deploy/blog -- sh -c 'for n in $(seq 200); do echo word-$n $RANDOM; done > /posts/first.txt'
@@ -55,7 +55,7 @@ checks:
 hints:
   - '`kubectl describe pods` shows what the second one is waiting for.'
   - ReadWriteOnce means one node, not one pod.
-# The preview runs these two. The solution must pass every check, and the mistake must lose data.
+# The preview runs both. The solution must pass every check, and the mistake must lose data.
 solution:
   - |
     kubectl patch deployment blog -p '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/hostname":"node-a"}}}}}'
