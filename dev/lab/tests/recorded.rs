@@ -225,7 +225,8 @@ fn comparison_table_is_up_to_date() {
 
     text += "\n## Results by story\n\n\
         For each story, the table shows the change that takes longest in the model, measured from \
-        the preceding action. ✓ means that the story has no discrepancies.\n";
+        the preceding action. ✓ means that the story has no discrepancies, and ✗ is followed by \
+        their number.\n";
     text += &table_header(&[&["story", "facts", "longest wait", "model"], &VERSIONS[..]].concat());
     for (file, versions) in &*COMPARISONS {
         text += &story_row(file, versions);
