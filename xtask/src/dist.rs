@@ -55,7 +55,7 @@ const PLATFORMS: [(&str, &str, &str); 4] = [
     ("aarch64-apple-darwin", "darwin", "arm64"),
 ];
 
-/// Builds the parts named in `args`, or all of them.
+/// Builds the parts of the release (`cli`, `krew`, `npm`, `site`) named in `args`, or all of them.
 ///
 /// # Errors
 /// If an argument is unknown, a tool cannot be installed or a build fails.
@@ -128,7 +128,7 @@ fn cli() -> Result<()> {
     let stage = stage(&format!("tsunagu-{VERSION}-{target}"), "diagnosis/cli")?;
     let binary = stage.join("tsunagu");
     copy("target/dist/tsunagu", &binary)?;
-    // A copy, because krew rejects archives that contain links.
+    // The kubectl plugin is a copy of the binary, because krew rejects archives that contain links.
     copy(&binary, stage.join("kubectl-why"))?;
     copy_into(&stage, &["diagnosis/README.md", "SECURITY.md"])?;
     copy_into(
@@ -214,7 +214,8 @@ fn npm() -> Result<()> {
 
 fn site() -> Result<()> {
     build_site(Profile::Web)?;
-    // The diagnosis page depends on every crate that the lessons depend on.
+    // The diagnosis page depends on every crate that the lessons depend on, so the licenses of its
+    // dependencies cover the whole site.
     let stage = stage(&format!("tsunagu-site-{VERSION}"), "diagnosis/page")?;
     run_command(command("cp -R dist/page/.").arg(&stage))?;
     archive(&stage)
@@ -253,8 +254,8 @@ fn sha256(names: &[String]) -> Result<String> {
     Ok(String::from_utf8(output.stdout)?)
 }
 
-/// Creates the directory in which a part is assembled. It starts with our licenses and those of
-/// the dependencies of the crate in `crate_dir`.
+/// Creates the directory in which a part of the release is assembled. Adds this project's licenses
+/// and the licenses of the dependencies of the crate in `crate_dir`.
 fn stage(name: &str, crate_dir: &str) -> Result<PathBuf> {
     Requirement::install_all(&[Requirement::BundleLicenses])?;
     let stage = empty_dir(Path::new("target/stage").join(name))?;

@@ -65,7 +65,7 @@ fn main() -> Result<ExitCode> {
 }
 
 /// Runs stories in the caller's working directory and returns the exit code. With `--on-cluster`,
-/// the lab runs them.
+/// `tsunagu-lab` runs them on a real control plane instead of the simulator.
 fn story(args: &[&str]) -> Result<ExitCode> {
     let package = if args.contains(&"--on-cluster") {
         "tsunagu-lab"

@@ -28,8 +28,8 @@ pub(crate) fn command(line: &str) -> Command {
     command.envs(tools::environment());
     // Trunk 0.21 rejects NO_COLOR=1 as a malformed flag.
     command.env_remove("NO_COLOR");
-    // Cargo sets these for xtask itself. Build scripts that watch them would be run again whenever
-    // the user switches between `cargo test` and `cargo xtask test`.
+    // Cargo sets these variables for xtask itself. If they were inherited, build scripts that watch
+    // them would run again whenever the user switches between `cargo test` and `cargo xtask test`.
     for (name, _) in std::env::vars_os() {
         let text = name.to_string_lossy();
         if text.starts_with("CARGO_PKG_") || text.starts_with("CARGO_MANIFEST_") {

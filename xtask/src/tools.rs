@@ -97,7 +97,7 @@ impl Requirement {
 struct CargoTool {
     binary: &'static str,
     package: &'static str,
-    /// `None` for the version of the `wasm-bindgen` library in `Cargo.lock`.
+    /// The pinned version, or `None` to match the `wasm-bindgen` library in `Cargo.lock`.
     version: Option<&'static str>,
     /// Options for `cargo install`. Most tools are built without their default features, which
     /// avoids a dependency on a TLS library.
@@ -114,7 +114,7 @@ const WASM_BINDGEN: CargoTool = CargoTool {
     binary: "wasm-bindgen",
     package: "wasm-bindgen-cli",
     version: None,
-    // No `--locked`: its lock file refers to a version that is no longer available.
+    // No `--locked`: the tool's lock file pins a dependency version that is no longer available.
     options: "--no-default-features --bin wasm-bindgen --bin wasm-bindgen-test-runner",
     prebuilt: false,
 };
@@ -191,8 +191,8 @@ impl CargoTool {
         }
 
         println!("Compiling {package} {version}. This takes a few minutes the first time.");
-        // A debug build compiles in a quarter of the time and is fast enough. It is quiet because
-        // users cannot act on Cargo's warnings about a tool's dependencies.
+        // A debug build compiles in a quarter of the time and is fast enough. `--quiet` is set
+        // because users cannot act on Cargo's warnings about a tool's dependencies.
         let mut install = command(&format!("cargo install --quiet --debug {}", self.options));
         install
             .arg(format!("{package}@{version}"))

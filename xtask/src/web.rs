@@ -1,4 +1,5 @@
-//! Builds and serves the site with Trunk, and builds the embed. `web/generator` writes both.
+//! Builds and serves the site with Trunk, and builds the embeddable figures (the embed).
+//! `web/generator` writes the files of both.
 
 use crate::files::{LICENSES, copy_into, empty_dir, write};
 use crate::process::{command, run_command};
@@ -45,7 +46,7 @@ pub(crate) fn serve() -> Result<()> {
         .find_map(|port| TcpListener::bind(("127.0.0.1", port)).ok())
         .context("ports 8080 to 8099 are all in use")?
         .local_addr()?;
-    // It has its own directory, so that it can keep running during the tests.
+    // The server has its own output directory, so that it can keep running during the tests.
     let error = command("trunk serve --skip-version-check --dist dist/serve --port")
         .arg(address.port().to_string())
         .env(SERVER_ADDRESS, address.to_string())
@@ -103,8 +104,8 @@ pub(crate) fn trunk_hook() -> Result<()> {
             "\nThe whole site is ready at http://{address}/, and is rebuilt after each edit.\n"
         );
     } else {
-        // Trunk starts its server after the first build, so that one has only the lessons.
-        // Writing to a directory that Trunk watches starts the second.
+        // Trunk starts its server only after the first build, so keep that build short by including
+        // only the lessons. Writing to a directory that Trunk watches then triggers the full build.
         generate(Product::Lessons, profile, &directory)?;
         write("web/.rebuild", &address)?;
     }
@@ -131,7 +132,8 @@ fn generate(product: Product, profile: Profile, directory: &Path) -> Result<()> 
     run_command(command(&line).arg(directory))
 }
 
-/// Adds the playground's editor, which needs Node. Only an unoptimized site can do without it.
+/// Adds the playground's editor, which needs Node. If Node or the editor's packages are
+/// unavailable, a `Dev` build of the site falls back to a text area, and any other build fails.
 fn bundle_editor(product: Product, profile: Profile, directory: &Path) -> Result<()> {
     match (
         Requirement::install_all(&[Requirement::EditorPackages]),

@@ -1,7 +1,7 @@
 //! Expectations about the state of a simulator.
 //!
 //! An `expect` block is deserialized into a model's [`Pattern`] types and compiled to a
-//! [`Matcher`]. Comparing that with the observed [`Fact`]s yields one [`Check`] per value.
+//! [`Matcher`]. Comparing the matcher with the observed [`Fact`]s yields one [`Check`] per value.
 
 mod fact;
 mod matcher;

@@ -10,8 +10,8 @@ mod volume;
 use crate::error::Result;
 use crate::runner::{ModelAdapter, Runnable, Scenario};
 
-/// The models that stories can run on. As a `static`, this would be compiled into the unit tests
-/// too, together with every deserializer.
+/// The models that stories can run on. This is a `const` because a `static` would also be compiled
+/// into the unit tests, together with every model's deserializer.
 pub(crate) const MODELS: &[ModelInfo] = &[
     ModelInfo::of::<volume::Adapter>(),
     ModelInfo::of::<quorum::Adapter>(),

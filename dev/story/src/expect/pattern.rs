@@ -16,8 +16,8 @@ use std::marker::PhantomData;
 
 /// An expected value, as written in a story.
 pub(crate) trait Pattern: DeserializeOwned {
-    /// Whether the value is written as a list. serde would also fill a struct from one, by
-    /// position.
+    /// Whether the value is written as a list. Lists are rejected for all other patterns, because
+    /// serde would otherwise assign the items to a struct's fields by position.
     const IS_LIST: bool = false;
 
     /// Validates the names and ranges in the value, which is at `location`.
@@ -99,8 +99,8 @@ macro_rules! facts {
 }
 pub(crate) use facts;
 
-/// Deserializes an optional field that must not be empty. Otherwise `phase:` would silently expect
-/// nothing.
+/// Deserializes an optional field that must not be null. Otherwise a key without a value, such as
+/// `phase:`, would be accepted and check nothing.
 pub(crate) fn non_null<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
     deserializer: D,
 ) -> Result<Option<T>, D::Error> {

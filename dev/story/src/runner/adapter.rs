@@ -31,7 +31,7 @@ pub(crate) trait ModelAdapter: Sized + 'static {
     /// story runs once per variant and must pass in all of them.
     const VARIANTS: &'static [&'static str] = &["default"];
 
-    /// Returns the slugs of the rules.
+    /// Returns the slugs of the simulator's rules, such as `attached-elsewhere`.
     fn rules() -> Vec<&'static str>;
 
     /// Declares the names of the objects that `given` and `actions` create.
@@ -65,7 +65,7 @@ pub(crate) trait ModelAdapter: Sized + 'static {
     /// Returns the facts that expectations are compared with.
     fn observe(world: &Self::World, aliases: &Aliases<Self::AliasId>) -> Fact;
 
-    /// Returns the fact `events` for the events of the latest step, if the model has that fact.
+    /// Converts the events of the latest step to the fact named `events`, if the model has one.
     fn observe_events(_world: &Self::World, _events: &[<Self::World as Model>::Event]) -> Fact {
         Fact::Absent
     }

@@ -1,5 +1,5 @@
-//! Checks that stories trigger every rule of `volume`, `quorum` and `sandbox`, and what must hold
-//! for each rejection. `tests/workspace/cluster_rules.rs` triggers the rules of `cluster`.
+//! Checks that stories trigger every rule of `volume`, `quorum` and `sandbox`, and that a rejected
+//! command changes nothing. `tests/workspace/cluster_rules.rs` triggers the rules of `cluster`.
 
 use crate::support::workspace_path;
 use std::collections::BTreeSet;

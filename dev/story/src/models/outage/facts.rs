@@ -60,16 +60,16 @@ facts! {
         all_pods_from: Time,
         /// The latest time at which all pods work again.
         all_pods_to: Time,
-        /// The nodes on which its containers run.
+        /// The nodes on which the workload's containers run.
         runs_on: Phases<List<Name>>,
-        /// The rule of the `cluster` model that blocks it.
+        /// The rule of the `cluster` model that blocks the workload.
         blocked_by: Phases<Name>,
     }
 
     struct VolumeFacts {
         /// The storage machine that holds the volume.
         storage_backend: Name,
-        /// Whether that machine is down during the outage.
+        /// Whether the volume's storage machine is down during the outage.
         storage_down: bool,
     }
 }

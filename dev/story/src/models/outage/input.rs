@@ -11,7 +11,7 @@ vocabulary! {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Given {
-    /// The cluster.
+    /// The built-in example cluster to simulate.
     pub(super) example: Keyword<Example>,
 }
 

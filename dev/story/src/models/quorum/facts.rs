@@ -37,7 +37,7 @@ facts! {
         site_change: SiteChangeFacts,
         members: Map<MemberName, MemberFacts>,
         domains: Map<DomainName, DomainFacts>,
-        /// The API servers, each with the name of the voting member on its node.
+        /// The API servers, keyed by the name of the voting member on the same node.
         api_servers: Map<Name, ApiServerFacts>,
     }
 
@@ -69,13 +69,13 @@ facts! {
         up: bool,
         /// Whether a write through this member succeeds.
         writes: bool,
-        /// Whether it serves linearizable reads.
+        /// Whether the member serves linearizable reads.
         linearizable: bool,
-        /// Whether it serves serializable reads.
+        /// Whether the member serves serializable reads.
         serializable: bool,
-        /// Whether its serializable reads may be stale.
+        /// Whether the member's serializable reads may be stale.
         stale: bool,
-        /// The number of acknowledged writes that it has.
+        /// The number of acknowledged writes that the member has.
         acknowledged_writes: Count,
     }
 
@@ -88,7 +88,7 @@ facts! {
     struct ApiServerFacts {
         /// Whether the API server is running.
         up: bool,
-        /// Whether it serves writes and consistent reads.
+        /// Whether the API server serves writes and consistent reads.
         serving: bool,
     }
 }

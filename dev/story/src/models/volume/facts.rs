@@ -19,7 +19,7 @@ facts! {
         claims: Map<ClaimName, ClaimFacts>,
         /// PVs, named `pv-1`, `pv-2` and so on in the order of provisioning.
         volumes: Map<Literal<VolumeName>, VolumeFacts>,
-        /// The events of the latest step, as [`describe_event`] writes them.
+        /// The events of the latest step, as formatted by [`describe_event`].
         events: List<Literal<String>>,
     }
 
@@ -137,7 +137,7 @@ fn observe_volume(world: &World, volume: &Volume) -> Fact {
     ])
 }
 
-/// Writes an event as its kind and what it is about, such as `detached pv-1 node-a`.
+/// Formats an event as its kind and the objects involved, such as `detached pv-1 node-a`.
 pub(super) fn describe_event(world: &World, event: &Event) -> String {
     let pvc = |&id| world.claim(id).map_or("", |claim| claim.spec.name.as_str());
     let pv = |&id| world.volume(id).map_or("", |volume| volume.name.as_str());

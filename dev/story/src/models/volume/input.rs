@@ -55,8 +55,8 @@ pub(crate) enum Action {
     /// Creates a PVC. With an `Immediate` StorageClass, it is bound at once.
     /// The step can give the PVC an alias with `as`.
     CreateClaim(Claim),
-    /// Attaches a PVC's volume to a node. For a Pending PVC, it is first provisioned in the node's
-    /// zone.
+    /// Attaches a PVC's volume to a node. For a Pending PVC, the volume is first provisioned in
+    /// the node's zone.
     Attach { claim: NameRef, node: NameRef },
     /// Mounts the volume into a pod.
     Mount {
