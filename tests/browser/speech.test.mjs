@@ -53,7 +53,7 @@ for (const [place, url] of Object.entries({
     assert.deepEqual(await heard(), [
       'There is nothing to undo.',
       'pv-1 is attached to node-a. No pod sees it until it is mounted. ' +
-        '“Mount” on node-a takes it the rest of the way.',
+        '“Mount” on node-a lets a pod use the volume.',
       'web-1 on node-a uses pv-1. The pod has written an order to the file. ' +
         'Add a second pod on node-a with “Mount”.',
       refusal,

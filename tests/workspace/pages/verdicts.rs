@@ -83,7 +83,7 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ("runs on node-b", &["Running node-b"]),
     ("runs on node-a", &["node-a Ready", "Running node-a"]),
     ("Two pods write", &["! node-a Ready", "Running node-b"]),
-    ("silent, but still Ready", &["node-a Ready"]),
+    ("unreachable but still Ready", &["node-a Ready"]),
     ("its pod tolerates", &["node-a NotReady", "! Terminating"]),
     ("bring node-a back", &["! Running node-b"]),
     ("The Node is gone", &["! node-a NotReady"]),

@@ -59,7 +59,7 @@ texts! {
             "kubectl shows what the control plane believes. On a node that is only cut off, even a Terminating pod still runs.";
         WaitingPod:
             "実際のクラスターでは、この操作は Pod が始める。ここでは Pod「example」がクリックの代わりをする。",
-            "In a real cluster, a pod triggers this step. The pod example stands in for your click.";
+            "In a real cluster, a pod triggers this step. The pod “example” stands in for your click.";
         ForceDetached:
             "古い Pod はまだ動いているかもしれないが、kubectl には現れない。",
             "The old pod may still be running, which kubectl cannot show.";

@@ -48,7 +48,7 @@ pub fn command(stage: Stage) -> Option<(Actor, String)> {
         Stage::StopAgent => "# Stop the agent, so that it closes its files.".into(),
         Stage::Unmount => {
             return on_node(&format!(
-                "umount \"${{DIR:?}}/user_data\" &&\n# The orchestrator goes on only if that has succeeded.\n{release}"
+                "umount \"${{DIR:?}}/user_data\" &&\n# The orchestrator continues only if umount succeeded.\n{release}"
             ));
         }
         Stage::Release => release,

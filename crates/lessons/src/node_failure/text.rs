@@ -23,7 +23,7 @@ texts! {
         FailoverTitle: "10 分後に対処する", "You act after 10 minutes";
         Takeaway:
             "どの設定でも、停止を確かめずに移せば二重書き込みの危険がある。",
-            "With any settings, a move without confirmation risks two writers.";
+            "Moving a pod that may still be running always risks two writers.";
         DowntimeTakeaway:
             "止まったと確かめられない限り、Kubernetes は待ち続ける。",
             "Without proof that the pod has stopped, Kubernetes keeps waiting.";
@@ -71,13 +71,13 @@ texts! {
         Uncertain: "間に合えば", "maybe";
         NotNeeded: "不要", "not needed";
         OneWriter: "二重書き込みなし", "no second writer";
-        SafeOnlyIfOff: "本当に停止中なら安全", "safe only if it is off";
+        SafeOnlyIfOff: "本当に停止中なら安全", "safe only if node is off";
         OnlyIfOff:
             "node-a の電源が切れていないと、データが壊れうる",
             "Can corrupt data unless node-a is powered off:";
-        AssumesOff: "停止したと見なされる", "assumes that it is off";
+        AssumesOff: "停止したと見なされる", "assumes node is off";
         SameAsWaiting: "待つ場合と同じ", "same as waiting";
-        Unsafe: "危険: 停止は未確認", "unsafe: it is not off";
+        Unsafe: "危険: 停止は未確認", "unsafe: node still on";
         TwoWriters: "二重書き込み", "two writers at once";
         TwoPods: "2 つの Pod が書く", "two pods write";
         WritesLost: "未保存分を失う", "unflushed data is lost";
@@ -95,13 +95,13 @@ texts! {
             "まず思いつくのは、「{control}」だろう。",
             "The obvious thing to try is “{control}”.";
         Taint: "「{control}」なら、もっと速くなるだろうか。", "Is “{control}” any faster?";
-        Repair: "正攻法は「{control}」だ。", "The plain way is “{control}”.";
+        Repair: "正攻法は「{control}」だ。", "The safe fix is “{control}”.";
         TwoWriters:
             "生きているノードから強制的に移してみるには、「{control}」を選ぶ。",
             "To force the move from a node that still runs, choose “{control}”.";
         Unaided:
             "放っておいても復旧するには、条件が 2 つ要る。その 1 つが「{control}」だ。",
-            "Recovery without action takes two settings together. One is “{control}”.";
+            "Automatic recovery needs two settings together. One is “{control}”.";
     }
 }
 
@@ -110,7 +110,7 @@ texts! {
     enum Moment {
         Silent:
             "node-a は応答しないが、まだ Ready のままだ。",
-            "node-a is silent, but still Ready.";
+            "node-a is unreachable but still Ready.";
         Tolerated:
             "node-a は NotReady だが、Pod の退避には猶予がある。",
             "node-a is NotReady, which its pod tolerates for a while.";
@@ -197,7 +197,7 @@ texts! {
             "The new pod waits for the volume, and only node-a can confirm that the old one stopped.";
         DetachTimerNeverStarts:
             "5 分の猶予とデタッチの 6 分を足したくなるが、古い Pod が消えない限り、後者は始まらない。",
-            "5 min of toleration and 6 for the detach? The detach timer starts once the old pod is gone, and it never is.";
+            "Not 5 min of toleration plus the 6 min detach timer: the old pod is never removed, so the timer never starts.";
         Unmanaged:
             "Deployment にも StatefulSet にも属さない Pod は再作成されない。",
             "A pod without a Deployment or StatefulSet is not recreated.";

@@ -165,7 +165,7 @@ texts! {
         Title: "強制してよいのはどちら？", "Which is safe to force?";
         Takeaway:
             "kubectl では見分けがつかないので、強制する前にノードの電源を切る。",
-            "kubectl cannot tell the two apart. Power the node off before you force.";
+            "kubectl shows no difference. Power the node off before forcing a move.";
         Off: "電源オフ", "off";
         CutOff: "通信断", "still on";
         PowerOff: "電源を切る", "Power off";

@@ -27,7 +27,7 @@ texts! {
             "A PVC gets one whole PV that is large enough. G is not Gi.";
         ClassTakeaway:
             "省略すればデフォルトのクラスになる。クラスのない PV が欲しければ \"\" と書く。",
-            "Omitting the class selects the default. Only \"\" asks for none.";
+            "Omitting the class selects the default. Only \"\" means no class.";
         NodeTakeaway:
             "Pod のノードを考えて選ぶのは、WaitForFirstConsumer だけだ。",
             "Only WaitForFirstConsumer takes the pod's node into account.";
@@ -61,11 +61,11 @@ texts! {
         WrongNode: "Pod の行き先を「{control}」にしてみよう。", "Send the pod to “{control}”.";
         RightNode:
             "バインドを待つ場合と比べよう。「{control}」を選ぶと、どの PV になるだろう。",
-            "Compare binding later. Which PV is it with “{control}”?";
+            "Now delay the binding. Which PV does “{control}” pick?";
         Outranked:
             "容量がいちばん近いのは「{control}」だが、選ばれるだろうか。",
             "“{control}” is the closest in size. Is it the one?";
-        SizeOnly: "「{control}」では、選び方が変わる。", "“{control}” ranks them differently.";
+        SizeOnly: "「{control}」では、選び方が変わる。", "“{control}” ranks PVs differently.";
         Unsupported:
             "共有できる PV を新しく作ってもらうつもりで、「{control}」を選んでみよう。",
             "Try to get a new shared PV by choosing “{control}”.";

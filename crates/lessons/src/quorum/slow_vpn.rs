@@ -226,7 +226,7 @@ texts! {
         Title: "VPN が遅くなると？", "How slow can the VPN be?";
         Takeaway:
             "遅い回線は、その向こうの票が必要になったときに初めて問題になる。",
-            "A slow link goes unnoticed until its vote is needed.";
+            "A slow link goes unnoticed until quorum depends on it.";
         RoundTrip: "VPN の往復時間", "Round trip of the VPN";
 
         Opening: "m1 がリーダーで、書き込める。", "m1 is the leader, and writes commit.";
@@ -246,13 +246,13 @@ texts! {
             "m2 is elected, and every commit takes {time} ms.";
         AmpleReason:
             "2 票目が、VPN の向こうにしかないからだ。",
-            "The only second vote is across the VPN.";
+            "The second vote must come over the VPN.";
         Thin:
             "m2 は選ばれたが、往復 {time} ミリ秒では、遅延の揺らぎで再選挙になりうる。",
             "m2 is elected, but at {time} ms per commit, jitter can force a new election.";
         ThinReason:
             "etcd は、選挙タイムアウト（1 秒）の 10 分の 1 以内を勧めている。",
-            "etcd advises at most a tenth of the 1 s election timeout.";
+            "etcd advises round trips under 10% of the 1 s election timeout.";
         NoLeader:
             "票が毎回間に合わず、何もコミットされない。",
             "Every vote comes too late, so nothing commits.";
@@ -271,7 +271,7 @@ texts! {
             "Drag “Round trip of the VPN” to the end.";
         Election:
             "ここでリーダーの「m1」が止まると、向こうの 1 票が必要になる。",
-            "If the leader, “m1”, stops now, the far vote is needed.";
+            "If the leader, “m1”, stops now, m3's vote is needed.";
     }
 }
 

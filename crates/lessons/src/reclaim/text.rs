@@ -20,7 +20,7 @@ texts! {
         Deleted: "削除済み", "deleted";
         Takeaway:
             "Delete は PVC と一緒にデータを消す。残したければ、その前に Retain にしておく。",
-            "Delete takes the data with the PVC. To keep it, have Retain set by then.";
+            "Delete removes the data with the PVC. To keep the data, set Retain first.";
         RebindTitle: "残した PV を取り戻す", "Getting the PV back";
         RebindTakeaway:
             "Retain が守るのはデータまでで、バインドし直すのは手作業になる。",
@@ -61,7 +61,7 @@ texts! {
             "This PVC stays until you “Delete” its pod.";
         Reserve:
             "「UID を消す」と、pv-1 は名前だけで PVC を待つようになる。",
-            "After “Remove the UID”, pv-1 waits for a PVC by its name alone.";
+            "“Remove the UID”, so that pv-1 matches a PVC by name alone.";
         RecreateAgain: "あらためて、PVC を「再作成」してみよう。", "Now “Recreate” the PVC.";
     }
 }
@@ -91,7 +91,7 @@ texts! {
             "pv-1 is Available and keeps the data.";
         Rescued:
             "間に合った。これで、PVC が消えても pv-1 は残る。",
-            "In time: pv-1 will outlive the PVC.";
+            "Just in time: pv-1 will outlive the PVC.";
         TooLate: "pv-1 はもうなく、データは戻らない。", "pv-1 is gone, and its data cannot come back.";
         PodPending:
             "PVC がないので、web は Pending のまま待つ。",
@@ -107,13 +107,13 @@ texts! {
     enum Reason {
         Used:
             "PVC「uploads」が、この PV にバインドされている。",
-            "PVC uploads is bound to that PV.";
+            "PVC “uploads” is bound to pv-1.";
         Unused:
             "PV のバインド先は、Pod ではなく PVC だからだ。",
             "A PV is bound to a PVC, not to a pod.";
         Terminating:
             "削除は取り消せず、Pod がなくなるのを待っているだけだ。",
-            "That cannot be canceled. It only waits for the pod to go.";
+            "The deletion cannot be canceled. It only waits for the pod.";
         Deleted:
             "ポリシーが Delete の PV は、PVC がなくなると中身ごと削除される。",
             "With Delete, a PV and its storage are removed once its PVC is gone.";
@@ -131,7 +131,7 @@ texts! {
             "pv-1 still refers to the old PVC. The new one has a different UID.";
         Available:
             "claimRef に名前だけが残り、次の PVC「uploads」を待っている。",
-            "Its claimRef keeps the name, which reserves it for the next PVC uploads.";
+            "Its claimRef still reserves it for the next PVC named “uploads”.";
         BoundElsewhere:
             "今の PVC は別の PV にバインド済みで、後から変更できない。",
             "The current PVC is bound to another PV, and a binding cannot change.";

@@ -81,7 +81,7 @@ async fn answer_is_hidden_until_the_reader_has_guessed() {
     figure.click("[data-value='11']").await;
     assert_eq!(figure.outcome(), "termination-unconfirmed");
     figure.assert_verdict_contains("never recovers on its own");
-    figure.assert_verdict_contains("detach timer starts once the old pod is gone");
+    figure.assert_verdict_contains("the old pod is never removed, so the timer never starts");
     assert_eq!(figure.count("[data-correct=false]"), 1);
 }
 

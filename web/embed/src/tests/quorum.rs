@@ -107,7 +107,7 @@ async fn host_switches_are_outside_the_site_card() {
 async fn reads_fail_too_without_quorum() {
     let figure = MountedFigure::new("quorum").await;
     toggle(&figure, "site-a").await;
-    figure.assert_verdict_contains("Default reads fail on m3 too");
+    figure.assert_verdict_contains("Ordinary reads fail on m3 too");
 }
 
 #[wasm_bindgen_test]

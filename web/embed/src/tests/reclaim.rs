@@ -40,7 +40,7 @@ async fn retain_is_too_late_only_once_the_pv_is_gone() {
     for action in ["reset", "claim", "policy"] {
         figure.click_action(action).await;
     }
-    figure.assert_verdict_contains("In time");
+    figure.assert_verdict_contains("Just in time");
     figure.click_action("pod").await;
     assert_eq!(volumes(&figure), ["pv-1 Released"]);
 }

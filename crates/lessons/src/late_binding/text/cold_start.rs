@@ -93,16 +93,16 @@ texts! {
             "The user takes a running pod, and only the volume has to be mounted.";
         NewVolume:
             "プールにあるのは Pod だけなので、ボリュームの作成を待つ。左側は、Pod の起動中に作り終える。",
-            "The pool prepares pods, not volumes, so the user waits for provisioning. A cold start hides that wait.";
+            "The pool has no volumes, so the user waits for provisioning. A cold start provisions as the pod starts.";
         Replacement:
             "来たときプールは空だったが、補充の Pod がすぐに起動した。",
-            "The pool was empty on arrival, but a replacement was nearly warm.";
+            "The pool was empty, but a replacement pod was almost ready.";
         EmptyPool:
             "来たときプールは空だった。補充を待つのは 2 秒までで、その後は専用の Pod を一から起動する。",
             "The pool was empty on arrival. A user waits 2 s for a refill, and then falls back to a cold start.";
         Full:
             "この図に送れるのは {user} 人までだ。続けるには、リセットする。",
-            "The figure takes {user} users. To send more, reset it.";
+            "The limit is {user} users. To send more, click “Reset”.";
     }
 }
 

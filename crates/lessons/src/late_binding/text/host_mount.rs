@@ -17,7 +17,7 @@ texts! {
         UnmountTakeaway:
             "Pod が止まる前にアンマウントしないと、ユーザーのファイルまで消える。",
             "Unmount before the pod stops, or the user's files go with it.";
-        Title: "後からボリュームを足せる？", "Can the volume come later?";
+        Title: "後からボリュームを足せる？", "Can you add a volume later?";
         Takeaway:
             "ノード側のマウントをコンテナから見えるようにするには、2 つの設定が要る。",
             "The mount happens on the node, and two settings let it into the pod.";
@@ -57,10 +57,10 @@ texts! {
             "Ask the node daemon to “Mount NFS”.";
         Signal:
             "「.ready を書く」のが、エージェントへの合図になる。",
-            "“Write .ready” is the agent's cue.";
+            "“Write .ready” to start the agent.";
         NoPropagation:
             "「HostToContainer」をオフにしたら、何が届かなくなるだろう。",
-            "What fails to arrive if “HostToContainer” is off?";
+            "What does the pod see if “HostToContainer” is off?";
         NotShared:
             "「force-shared」がない場合も見ておこう。",
             "See what happens without “force-shared”, too.";
@@ -128,7 +128,7 @@ texts! {
         MountOnce: "1 つの Pod にマウントするのは 1 回だけだ。", "Each pod gets only one mount.";
         MountFirst:
             "いま合図すると、エージェントがボリュームなしで動き出してしまう。",
-            "With .ready now, the agent would start without its volume.";
+            "Mount first, or the agent would start without its volume.";
     }
 }
 

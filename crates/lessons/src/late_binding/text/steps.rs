@@ -15,7 +15,7 @@ texts! {
         Title: "省いてよい手順はある？", "Can you skip a step?";
         Takeaway:
             "ファイナライザーで時間を稼ぎ、書き込みを止めてからアンマウントする。",
-            "A finalizer buys the time to stop the writer, and then unmount.";
+            "A finalizer gives you time to stop the agent and then unmount.";
         Steps: "手順（1 つだけ省ける）", "Steps (you can skip one)";
     }
 }
@@ -40,7 +40,7 @@ texts! {
     enum Narration {
         Skipped: "省略した。", "Skipped.";
         NoEffect: "もう何も変わらない。", "This no longer changes anything.";
-        Claimed: "SandboxClaim の削除を保留する。", "It holds up deleting the SandboxClaim.";
+        Claimed: "SandboxClaim の削除を保留する。", "It delays the SandboxClaim's deletion.";
         Wrote: "{pod} が {volume} に書き込む。", "{pod} writes to {volume}.";
         ClaimHeld: "SandboxClaim を削除する。", "You delete the SandboxClaim.";
         ClaimDeleted: "Pod の終了もすぐ始まる。", "Its pod is deleted at once.";
@@ -86,7 +86,7 @@ texts! {
             "The kubelet deleted the emptyDir, with the volume mounted in it.";
         Release:
             "SandboxClaim の削除が完了しないので、Pod も残り続ける。",
-            "The SandboxClaim cannot go while it has its finalizer.";
+            "The finalizer blocks the deletion of the SandboxClaim.";
     }
 }
 
@@ -99,7 +99,7 @@ texts! {
             "If you unmount anyway, can you skip “Add a finalizer”?";
         StopAgent:
             "Google のガイドにない「エージェントを止める」は、省けるだろうか。",
-            "Google's guide has no “Stop the agent”. Skip that instead.";
+            "Google's guide omits “Stop the agent”. Can you skip it too?";
     }
 }
 

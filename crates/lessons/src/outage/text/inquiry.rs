@@ -21,7 +21,7 @@ texts! {
         Unknown: "不明", "unknown";
         Ordered: "注文できた", "Order taken";
         NoResponse: "応答がない", "No response";
-        Path: "店 1 への注文が通る道", "The way of an order to shop 1";
+        Path: "店 1 への注文が通る道", "Path of an order to shop 1";
         Works: "正常", "works";
         Down: "停止中", "down";
         Node: "ノード", "Node";
@@ -44,7 +44,7 @@ texts! {
     pub enum Discovery {
         First:
             "開いている店は 1 つだけだ。どちらかに賭けて、「注文する」を押そう。",
-            "Only one of them is open. Place your bet, and “Order”.";
+            "Only one shop is open. Guess which, and click “Order”.";
         Other: "もう片方の店でも、「注文する」を押してみよう。", "“Order” from the other shop too.";
         Cause:
             "店 1 は、どこが壊れているのだろう。監視画面を手がかりに、部品を押して調べよう。",
@@ -79,7 +79,7 @@ texts! {
             "An order does not pass through etcd, and running pods keep running.";
         LoadBalancer:
             "kubectl も同じ入口を通るので、止まればエラーになる。",
-            "kubectl comes in the same way, and would have failed too.";
+            "kubectl uses it too, and would fail if it were down.";
         NodeReports:
             "ノードの報告が途絶えれば、Pod は Ready でなくなる。",
             "If the node's reports had stopped, the pod would not be Ready.";

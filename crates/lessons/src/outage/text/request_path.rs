@@ -36,10 +36,10 @@ texts! {
     pub enum Discovery {
         Majority:
             "etcd が 1 台欠けると、何か止まるだろうか。「{part}」を押して止めてみよう。",
-            "Does anything stop without one member of etcd? Click “{part}” to switch it off.";
+            "Does anything stop if one etcd member is down? Click “{part}” to switch it off.";
         NoQuorum:
             "「{part}」も止めると、止まるのはどちらの流れだろう。",
-            "Which stream stops if you switch off “{part}” too?";
+            "Switch off “{part}” too. Do orders stop, or kubectl?";
         NotReplaced:
             "隣のノードは空いている。いま「{part}」が落ちたら、Pod は移るだろうか。",
             "The other node is free. Will the pod move there if “{part}” crashes now?";
@@ -93,7 +93,7 @@ texts! {
             "The pod hangs on its disk, and etcd does not replicate volumes.";
         NotReplaced:
             "Pod の起動には etcd が要る。クォーラムがない限り、何分待っても作り直されない。",
-            "Starting a pod needs etcd. Without quorum, nothing replaces it, however long you wait.";
+            "Starting a pod needs etcd. Without quorum, no pod is replaced, however long you wait.";
         NotRestarted:
             "ノードは動かす Pod を API に問い合わせるので、クォーラムなしでは何も起動できない。",
             "A node asks the API which pods to run, so without quorum it starts none.";
@@ -216,7 +216,7 @@ mod tests {
     #[test]
     fn the_reason_just_after_a_click_says_what_the_pod_waits_for() {
         for (parts, reason) in [
-            (&[M1, M2, NodeB1][..], "nothing replaces it"),
+            (&[M1, M2, NodeB1][..], "no pod is replaced"),
             (&[M1, M2, NodeB1, NodeB1], "it starts none"),
             (&[Storage, NodeB1, M1, M2], "cannot mount"),
             (

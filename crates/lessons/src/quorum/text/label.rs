@@ -54,7 +54,7 @@ texts! {
     pub enum HintText {
         ThreeSites:
             "「3 拠点」に切り替えると、同じ障害で比べられる。",
-            "Compare that with “three sites”.";
+            "Replay this failure in “three sites”.";
         SharedIsp:
             "「3 拠点、ISP 共有」には、見えにくい弱点がある。",
             "“three sites, one ISP” has a weakness that is easy to miss.";

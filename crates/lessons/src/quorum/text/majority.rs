@@ -9,7 +9,7 @@ texts! {
     /// A label of the figure.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "3 台あれば、1 つ壊れても平気？", "Three members: can any one thing fail?";
+        Title: "3 台あれば、1 つ壊れても平気？", "Do 3 members survive any one failure?";
         Takeaway:
             "3 台あっても、2 台が同じものに頼っていれば、それ 1 つで止まる。",
             "If two of three members depend on one thing, that thing can stop the cluster.";
@@ -25,7 +25,7 @@ texts! {
             "Put it to the test, and pull the plug on “host-1”.";
         Stops:
             "では、ネットワークスイッチの「switch-a」が 1 つ壊れたら？",
-            "And if the one thing is the network switch, “switch-a”?";
+            "What if the network switch, “switch-a”, fails instead?";
     }
 }
 

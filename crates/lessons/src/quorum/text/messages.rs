@@ -83,7 +83,7 @@ texts! {
         NoMargin: "ただし、あと 1 台でも失えば止まる。", "Lose one more, and writes stop.";
         StaleReads:
             "{members} では、通常の読み取りも失敗する。",
-            "Default reads fail on {members} too.";
+            "Ordinary reads fail on {members} too.";
         SharedDependency:
             "{domains} の障害で、1 台も残らなかった。",
             "Losing {domains} stopped every member.";
@@ -188,7 +188,7 @@ texts! {
         RemoveMembers: "投票メンバーを {count} 台削除する。", "Remove {count} voting members.";
         BypassTransit:
             "{domains} を経由しない経路を、ほかのメンバー間に用意する。メンバーは分散しているが、ネットワーク経路が分散していない。",
-            "Connect the others by routes that bypass {domains}: the members are spread out, but the network paths are not.";
+            "Connect the other members by routes that bypass {domains}: the members are spread out, but the network paths are not.";
     }
 }
 

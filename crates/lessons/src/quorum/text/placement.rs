@@ -12,11 +12,11 @@ texts! {
     /// A label of the figure.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "どこに置けばよい？", "Where should they run?";
+        Title: "どこに置けばよい？", "Where should members run?";
         Takeaway:
             "どの拠点の障害にも耐えるには、3 つの拠点に 1 票ずつ置く。",
-            "To survive any site, put one vote in each of three.";
-        Fourth: "4 台目", "Fourth";
+            "Three sites, one vote each, survive any site outage.";
+        Fourth: "4 台目", "Member 4";
         Absent: "なし", "none";
         Learner: "ラーナー", "learner";
         Voter: "投票メンバー", "voting member";

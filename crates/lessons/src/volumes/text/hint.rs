@@ -18,7 +18,7 @@ texts! {
             "“{control}” on {node} is the first step.";
         Mounted:
             "あとは {node} の「{control}」を押せば、Pod から使える。",
-            "“{control}” on {node} takes it the rest of the way.";
+            "“{control}” on {node} lets a pod use the volume.";
         SecondPod:
             "同じ {node} でもう一度、「{control}」を押してみよう。",
             "Add a second pod on {node} with “{control}”.";
@@ -61,10 +61,10 @@ texts! {
             "“{control}” on {node} has to come first.";
         StartPod:
             "{node} の「{control}」で、使う Pod を用意する。",
-            "Give it a pod with “{control}” on {node}.";
+            "First add a pod with “{control}” on {node}.";
         Unmount:
             "移すときは逆の手順になるので、まず「{control}」を押す。",
-            "A move retraces the stages, starting with “{control}”.";
+            "A move reverses the steps, starting with “{control}”.";
         Detach:
             "次に「{control}」で、node-a から外す。",
             "Next, “{control}” takes it off node-a.";

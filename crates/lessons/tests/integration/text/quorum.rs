@@ -143,7 +143,10 @@ fn two_site_verdicts_render_as_expected() {
     );
     assert_eq!(
         verdict_text(&world, Lang::En),
-        ["Only m1 and m2 can write.", "Default reads fail on m3 too."]
+        [
+            "Only m1 and m2 can write.",
+            "Ordinary reads fail on m3 too."
+        ]
     );
     let site = world.placement().recommend_change(DomainKind::Site);
     assert_eq!(
