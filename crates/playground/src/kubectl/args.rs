@@ -36,7 +36,7 @@ pub(crate) enum KubectlCommand {
     Describe(Targets),
     /// List events
     Events {
-        /// Only those of TYPE/NAME
+        /// Only the events of TYPE/NAME
         #[arg(long = "for")]
         object: Option<String>,
         /// Normal or Warning
@@ -129,7 +129,7 @@ pub(crate) enum KubectlCommand {
         /// PATH or [NAMESPACE/]POD:PATH
         #[allow(rustdoc::broken_intra_doc_links, reason = "this is a usage line")]
         source: String,
-        /// The other of the two
+        /// The destination: a pod's path if the source is local, and a local path otherwise
         target: String,
         /// The container, if not the first
         #[arg(short, long)]
@@ -168,7 +168,7 @@ pub(crate) enum KubectlCommand {
     Top(Top),
     /// List the simulated kinds
     ApiResources {
-        /// Only those with or without a namespace
+        /// Only namespaced kinds (true) or cluster-scoped kinds (false)
         #[arg(long, require_equals = true)]
         namespaced: Option<bool>,
     },
@@ -176,7 +176,7 @@ pub(crate) enum KubectlCommand {
     ClusterInfo,
     /// Print the simulated version
     Version {
-        /// Only that of kubectl
+        /// Only the version of kubectl
         #[arg(long)]
         client: bool,
     },
@@ -234,7 +234,7 @@ pub(crate) struct Sending {
     /// Print the result as yaml, json, name or jsonpath=…
     #[arg(short, long, global = true)]
     pub(crate) output: Option<String>,
-    /// Note the command line in the rollout history
+    /// Record the command line in the rollout history
     #[arg(long)]
     pub(crate) record: bool,
 }
@@ -252,7 +252,7 @@ pub(crate) struct Manifests {
     /// Keep the manifest for a later `apply`
     #[arg(long, global = true)]
     pub(crate) save_config: bool,
-    /// What an unknown field does
+    /// How to treat unknown fields
     #[arg(long, global = true, require_equals = true, num_args = 0..=1)]
     #[arg(default_value = "strict", default_missing_value = "strict")]
     pub(crate) validate: FieldValidation,
@@ -425,7 +425,7 @@ pub(crate) struct Run {
     pub(crate) sending: Sending,
     #[command(flatten)]
     pub(crate) streams: StreamFlags,
-    /// Use the words as the command, and not as its arguments
+    /// Use the words after -- as the container's command, not as its arguments
     #[arg(long)]
     pub(crate) command: bool,
     /// NAME=VALUE
@@ -512,7 +512,7 @@ pub(crate) struct Logs {
     /// The pods with these labels
     #[arg(short = 'l', long, conflicts_with = "pod")]
     pub(crate) selector: Option<LabelSelector>,
-    /// Those of every container
+    /// Print the logs of every container
     #[arg(long)]
     pub(crate) all_containers: bool,
     /// Keep printing
@@ -582,10 +582,10 @@ pub(crate) enum Set {
 
 #[derive(Subcommand)]
 pub(crate) enum Top {
-    /// That of nodes
+    /// The resource usage of nodes
     #[command(aliases = ["nodes", "no"])]
     Node(Unread),
-    /// That of pods
+    /// The resource usage of pods
     #[command(aliases = ["pods", "po"])]
     Pod(Unread),
 }
@@ -632,13 +632,13 @@ pub(crate) enum RolloutCommand {
     History {
         #[command(flatten)]
         targets: Targets,
-        /// Show the pod template of this one
+        /// Show the pod template of this revision
         #[arg(long)]
         revision: Option<u64>,
     },
     /// Keep a Deployment from rolling out changes
     Pause(Targets),
-    /// Let it go on
+    /// Resume a paused Deployment
     Resume(Targets),
     /// Replace the pods
     Restart(Targets),
@@ -703,7 +703,7 @@ pub(crate) enum Config {
     CurrentContext,
     /// List the only context
     GetContexts,
-    /// Keep the only context
+    /// Select the only context
     UseContext {
         /// Its name
         name: String,

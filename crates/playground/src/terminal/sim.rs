@@ -17,23 +17,23 @@ use tsunagu_shell::Call;
 pub(super) enum Sim {
     /// Stop the machines of a domain and their pods without notice
     PowerOff(Domains),
-    /// Stop them for good, as if the hardware had failed. A zone loses its disks
+    /// Stop a domain for good, as if its hardware had failed. A zone loses its disks
     Break(Domains),
-    /// Boot them
+    /// Boot the machines of a domain
     PowerOn(Domains),
     /// Cut a domain off from everything outside it. Its pods keep running
     Disconnect(Domains),
-    /// Restore its connection
+    /// Reconnect a domain
     Connect(Domains),
     /// Make every attach and detach fail
     FailDriver,
-    /// Let the next retries succeed
+    /// Let attach and detach succeed again
     RepairDriver,
 }
 
 #[derive(Args)]
 pub(super) struct Domains {
-    /// Nodes, zones, links, or what else nodes share
+    /// Failure domains: nodes, zones, links, or shared hardware such as a hypervisor
     #[arg(required = true)]
     domains: Vec<String>,
 }
