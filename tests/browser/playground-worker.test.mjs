@@ -90,11 +90,11 @@ for (const [line, message] of [
   });
 
 for (const [name, address, message, inputs] of [
-  ['command', link(['ls', ENDLESS, 'ls']), /replay ends before/, 1],
+  ['command', link(['ls', ENDLESS, 'ls']), /replay stopped before/, 1],
   [
     'check',
     challengeLink(challenge({ checks: [{ text: 'a', command: ENDLESS }] })),
-    /no longer starts/,
+    /will not run again/,
     0,
   ],
 ])

@@ -73,7 +73,7 @@ checks:
     command: |
       kubectl get pdb -o jsonpath='{range .items[*]}{.spec.selector} {.status.desiredHealthy}{"\n"}{end}' | grep -qE '"db(-0)?".* [1-9]$'
 hints:
-  - en: How many disruptions does `kubectl get pdb` allow?
+  - en: Run `kubectl get pdb`. How many disruptions are allowed?
     ja: '`kubectl get pdb` で、許容される停止の数を確認しよう。'
   - en: |-
       Read `persistentVolumeClaimRetentionPolicy` before you scale to 0. It is safer to relax the PodDisruptionBudget at the end of `app.yaml` for the drain, and to restore it afterward:

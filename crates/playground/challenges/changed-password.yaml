@@ -92,7 +92,7 @@ checks:
       is_running deploy/web
       kubectl rollout status deploy/web --timeout=1s
       test "$(kubectl exec deploy/web -- psql -h db -U postgres -Atc 'SELECT count(*) FROM orders')" -ge 200 ||
-        fail 'It runs, but cannot read all of them.' '動いてはいるが、すべての注文は読めない。'
+        fail 'It runs, but cannot read all the orders.' '動いてはいるが、すべての注文は読めない。'
       kubectl exec db-0 -- sh -c 'cat "$PGDATA/base/postgres/orders"'
     prints: [orders]
   - text:
@@ -103,7 +103,7 @@ checks:
 hints:
   - en: Compare `kubectl logs deploy/web` with the first lines of `kubectl logs db-0`. The image uses `POSTGRES_PASSWORD` only when it initializes an empty directory.
     ja: '`kubectl logs deploy/web` と、`kubectl logs db-0` の冒頭の数行を見比べよう。イメージが `POSTGRES_PASSWORD` を使うのは、空のディレクトリを初期化するときだけだ。'
-  - en: The password is stored in the database, so change it there. Inside its own pod, psql needs none. Run `kubectl exec db-0 -- psql -U postgres -c "ALTER USER postgres PASSWORD 'quince'"`.
+  - en: The password is stored in the database, so change it there. Inside the database's pod, psql needs no password. Run `kubectl exec db-0 -- psql -U postgres -c "ALTER USER postgres PASSWORD 'quince'"`.
     ja: パスワードはデータベースに保存されているので、そちらを変える。同じ Pod の中からなら psql にパスワードは要らない。`kubectl exec db-0 -- psql -U postgres -c "ALTER USER postgres PASSWORD 'quince'"` を実行しよう。
   - en: The shop waits up to five minutes between its attempts. `kubectl delete pod -l app=web` makes it try now.
     ja: ショップは再試行まで最大 5 分待つ。`kubectl delete pod -l app=web` ですぐに試せる。
@@ -115,11 +115,11 @@ mistake:
   - kubectl delete pod db-0
 debrief:
   cause:
-    en: The image stores the password in the data directory on its first start, and ignores the variable afterwards. The volume kept the old password along with the orders.
+    en: The image stores the password in the data directory on its first start, and ignores `POSTGRES_PASSWORD` afterward. The volume kept the old password along with the orders.
     ja: イメージは初回の起動時にパスワードをデータディレクトリに保存し、以降は環境変数を無視する。ボリュームには、注文と一緒に古いパスワードも残っていた。
   trap:
     en: A common tip online is to delete the PVC. The new password then works, on an empty database.
     ja: ネットでは PVC を削除せよという回答をよく見る。新しいパスワードは通るようになるが、データベースは空になる。
   production:
-    en: Change the password in the database as well as in the Secret, and restart its clients. The real psql's `\password` keeps it out of logs and shell history. The MySQL and MariaDB images also keep their first password.
+    en: Change the password in the database as well as in the Secret, and restart its clients. The real psql's `\password` keeps the password out of logs and shell history. The MySQL and MariaDB images also keep their first password.
     ja: Secret とデータベースの両方でパスワードを変え、クライアントを再起動する。実際の psql の `\password` を使えば、ログやシェルの履歴に残らない。MySQL と MariaDB のイメージも最初のパスワードを保持する。

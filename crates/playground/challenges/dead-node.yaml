@@ -82,7 +82,7 @@ mistake:
   - sleep 5m
 debrief:
   cause:
-    en: Only a kubelet can confirm that a pod has stopped. Without it, db-0 stays Terminating, and a StatefulSet never runs two pods with one name.
+    en: Only a kubelet can confirm that a pod has stopped. Without that confirmation, db-0 stays Terminating, and a StatefulSet never runs two pods with the same name.
     ja: Pod の停止を確認できるのは kubelet だけだ。それがないと db-0 は Terminating のままで、StatefulSet は同じ名前の Pod を 2 つ動かさない。
   trap:
     en: A forced deletion replaces the pod, but its disk stays attached to the dead node for six more minutes. Deleting the PVC loses the data.

@@ -45,5 +45,5 @@ hints:
     ja: "`kubectl exec -it db-0 -- psql` でデータベースを開き、`INSERT INTO orders (item) VALUES ('miso');` と入力して、`exit` で戻ろう。"
   - en: Run `kubectl drain node-a`, and watch the disk follow the pod. `kubectl exec db-0 -- psql -c "SELECT * FROM orders"` shows the rows.
     ja: '`kubectl drain node-a` を実行すると、ディスクが Pod と一緒に移動する。行は `kubectl exec db-0 -- psql -c "SELECT * FROM orders"` で確認できる。'
-  - en: Now lose the rows on purpose. Run `kubectl delete pvc data-db-0 --wait=false` and then `kubectl why`. The PVC waits for the pod. After `kubectl delete pod db-0`, the disk is gone.
+  - en: Now lose the rows on purpose. Run `kubectl delete pvc data-db-0 --wait=false` and then `kubectl why`. The PVC is not deleted while the pod uses it. After `kubectl delete pod db-0`, the disk is gone.
     ja: 最後に、わざとデータを消してみよう。`kubectl delete pvc data-db-0 --wait=false` の後に `kubectl why` を実行すると、PVC が Pod の終了を待っていると分かる。`kubectl delete pod db-0` を実行すると、ディスクも消える。

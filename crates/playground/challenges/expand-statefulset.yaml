@@ -46,7 +46,7 @@ checks:
       ja: '`db` の Pod が、イメージ `db:1` で Ready になっている。'
     command: is_ready sts/db db:1
   - text:
-      en: Each replica has its own orders, and can add one.
+      en: Each replica has its own orders, and can add more.
       ja: 各レプリカに自分の注文があり、追記できる。
     command: |
       replace_pods sts/db
@@ -56,20 +56,20 @@ checks:
       done
     prints: [shard-0.txt, shard-1.txt]
   - text:
-      en: '`/data` has 2Gi on both replicas, and on a third one.'
+      en: '`/data` has 2Gi on both replicas, and on a new replica.'
       ja: 2 つのレプリカと、追加した 3 つ目のレプリカで `/data` が 2Gi ある。
     command: |
       has_room() {
         kubectl exec $1 -- sh -c 'df /data | grep -q /dev/ && rm -f /data/index.db && fallocate -l 1850M /data/check' ||
-          fail "$1 has less." "$1 の容量が足りない。"
+          fail "$1 has less than 2Gi." "$1 の容量が足りない。"
       }
       is_running sts/db
       has_room db-0
       has_room db-1
       test "$(kubectl get sts db -o jsonpath='{.spec.volumeClaimTemplates[0].spec.resources.requests.storage}')" != 1Gi ||
-        fail 'A third one would get 1Gi.' '3 つ目は 1Gi になってしまう。'
+        fail 'A new replica would get 1Gi.' '3 つ目は 1Gi になってしまう。'
       kubectl scale sts db --replicas=3
-      kubectl rollout status sts/db --timeout=1m || fail 'A third one does not start.' '3 つ目が起動しない。'
+      kubectl rollout status sts/db --timeout=1m || fail 'A new replica does not start.' '3 つ目が起動しない。'
       has_room db-2
 hints:
   - en: |-
@@ -84,7 +84,7 @@ hints:
         resources:
           requests:
             storage: 2Gi`
-  - en: 'To change the template, recreate the StatefulSet. This keeps its pods and PVCs: `kubectl delete sts db --cascade=orphan` Then change the size at the end of `app.yaml`, and press Apply.'
+  - en: 'To change `volumeClaimTemplates`, recreate the StatefulSet. This command deletes it, but keeps its pods and PVCs: `kubectl delete sts db --cascade=orphan` Then change the `storage` request at the end of `app.yaml`, and press Apply.'
     ja: 'テンプレートを変えるには StatefulSet を作り直す。こうすれば Pod と PVC が残る: `kubectl delete sts db --cascade=orphan` その後 `app.yaml` の終わりのサイズを変えて「適用」を押そう。'
 solution:
   - kubectl patch pvc data-db-0 data-db-1 -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'

@@ -55,7 +55,7 @@ checks:
       en: Give the shop a disk.
       ja: ショップにディスクを付ける。
     instruction:
-      en: '`app.yaml` asks for one with a PersistentVolumeClaim (PVC). The cluster provisions it as a PersistentVolume (PV): `kubectl apply -f app.yaml`'
+      en: '`app.yaml` asks for a disk with a PersistentVolumeClaim (PVC). The cluster provisions it as a PersistentVolume (PV): `kubectl apply -f app.yaml`'
       ja: '`app.yaml` は PersistentVolumeClaim (PVC) でディスクを要求する。クラスターは PersistentVolume (PV) を作って応える: `kubectl apply -f app.yaml`'
     files:
       app.yaml: |
@@ -103,7 +103,7 @@ checks:
       en: Delete the pod again.
       ja: もう一度 Pod を削除する。
     instruction:
-      en: 'This is the command that lost the orders before. Watch the disk: `kubectl delete pod shop-0`'
+      en: 'Without a disk, this would lose the orders. Watch the disk: `kubectl delete pod shop-0`'
       ja: 'ディスクがなければ、注文はこのコマンドで消えていた。ディスクに注目しよう: `kubectl delete pod shop-0`'
     command: kubectl exec shop-0 -- sh -c 'test $(stat -c %Y /data/orders.txt) -lt $(stat -c %Y /etc/hostname)'
   - text:
@@ -117,13 +117,13 @@ checks:
       en: Read the orders back.
       ja: 注文が残っているか確かめる。
     instruction:
-      en: 'It is a new pod, on another node: `kubectl exec shop-0 -- tail -n 2 /data/orders.txt`'
+      en: 'The shop has a new pod, on another node: `kubectl exec shop-0 -- tail -n 2 /data/orders.txt`'
       ja: 'Pod もノードも、もう別のものだ: `kubectl exec shop-0 -- tail -n 2 /data/orders.txt`'
     seen: [shop-0, order-200]
     command: kubectl exec shop-0 -- cat /data/orders.txt
     prints: [orders.txt]
 hints:
-  - en: If the suggested command no longer works, press Undo until it does. In the editor, Revert takes back your changes to the file.
+  - en: If the suggested command no longer works, press Undo until it does. In the editor, Revert discards your changes to the file.
     ja: 提示されたコマンドで進めなくなったら、進めるところまで「元に戻す」を押そう。ファイルの変更は、エディターの「最初の内容に戻す」で取り消せる。
 solution:
   - kubectl exec shop-0 -- tail -n 2 /data/orders.txt
@@ -135,7 +135,7 @@ solution:
   - kubectl exec shop-0 -- tail -n 2 /data/orders.txt
 debrief:
   cause:
-    en: A pod's own files end with it, but a PV stays. To follow its pod, it is unmounted and detached on one node, and then attached and mounted on the next.
+    en: A pod's own files are deleted with the pod, but a PV stays. When the pod moves, the disk is unmounted and detached from the old node, and then attached and mounted on the new one.
     ja: Pod 自身のファイルは Pod と一緒に消えるが、PV は残る。移るときは、古い Pod から隠し (アンマウント)、ノードから外し (デタッチ)、次のノードに繋いで (アタッチ)、新しい Pod に見せる (マウント)。
   trap:
     en: The disk outlives pods, but not its PVC. By default, deleting the PVC deletes the disk too.

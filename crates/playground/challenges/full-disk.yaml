@@ -69,10 +69,10 @@ checks:
         fail 'The log is missing or cut short.' 'ログがないか、欠けている。'
       kubectl exec deploy/web -- fallocate -l 500M /data/check || fail 'There is not enough room.' '空きが足りない。'
 hints:
-  - en: Start with `kubectl exec deploy/web -- df -h /data` and `kubectl exec deploy/web -- ls -lh /data`. Is the disposable file large enough?
+  - en: Start with `kubectl exec deploy/web -- df -h /data` and `kubectl exec deploy/web -- ls -lh /data`. Would deleting the disposable file free enough space?
     ja: '`kubectl exec deploy/web -- df -h /data` と `kubectl exec deploy/web -- ls -lh /data` から始めよう。捨ててよいファイルだけで足りるだろうか。'
   - en: |-
-      `kubectl get storageclass` shows that the class allows expansion. Raise the request of the PVC in `app.yaml`, press Apply, and wait with `sleep 1m`:
+      `kubectl get storageclass` shows that the class allows expansion. Increase the PVC's storage request in `app.yaml`, press Apply, and wait with `sleep 1m`:
       `resources:
         requests:
           storage: 2Gi`
@@ -88,10 +88,10 @@ mistake:
   - kubectl exec deploy/web -- sh -c 'rm /data/*.log'
 debrief:
   cause:
-    en: A disk is full at the capacity of its PV. Kubernetes reports no event for that, and the PVC stays Bound.
+    en: A disk holds no more than the capacity of its PV. Kubernetes reports no event when the disk fills up, and the PVC stays Bound.
     ja: ディスクは PV の容量で満杯になる。Kubernetes はイベントを出さず、PVC も Bound のままだ。
   trap:
-    en: The largest file had the name of a log, but a database needs its transaction log to recover.
+    en: The largest file, `transactions.log`, looks like an ordinary log, but a database needs its transaction log to recover.
     ja: 最大のファイルはログという名前だが、データベースの復旧にはトランザクションログが必要だ。
   production:
     en: Expand the PVC first, and clean up afterwards. Alert on `kubelet_volume_stats_available_bytes`. A volume can grow, but never shrink.

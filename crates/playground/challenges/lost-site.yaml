@@ -78,11 +78,11 @@ checks:
     command: keeps_file sts/db /data/orders.txt
     prints: [orders.txt]
 hints:
-  - en: 'db-0 stays Terminating until Kubernetes knows that worker-b is off: `kubectl taint node worker-b node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` Its replacement then stays Pending, because the disk was in site-b.'
+  - en: 'db-0 stays Terminating until Kubernetes knows that worker-b is off: `kubectl taint node worker-b node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` The replacement pod then stays Pending, because the disk was in site-b.'
     ja: 'worker-b が止まっていると Kubernetes に伝えるまで、db-0 は Terminating のままだ: `kubectl taint node worker-b node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` 伝えた後も、ディスクが site-b にあったため、代わりの Pod は Pending になる。'
   - en: '`kubectl get volumesnapshots` shows a copy that was kept outside the site.'
     ja: '`kubectl get volumesnapshots` を見ると、拠点の外に保管されたコピーがある。'
-  - en: 'The StatefulSet uses whichever PVC is named `data-db-0`. Set `replicas: 0` in `app.yaml`, so that it does not create an empty one while you replace that from `restore.yaml`.'
+  - en: 'The StatefulSet uses whichever PVC is named `data-db-0`. Set `replicas: 0` in `app.yaml`, so that the StatefulSet does not create an empty PVC while you use `restore.yaml` to replace `data-db-0`.'
     ja: 'StatefulSet は `data-db-0` という名前の PVC を使う。`restore.yaml` で差し替えている間に空の PVC を作られないよう、`app.yaml` を `replicas: 0` にしておこう。'
 solution:
   - kubectl scale statefulset db --replicas=0
@@ -94,11 +94,11 @@ mistake:
   - kubectl replace --force -f backup.yaml
 debrief:
   cause:
-    en: A quorum keeps only the API writable. The disk existed only in site-b, so `order-201`, which came after the snapshot, is lost.
+    en: The quorum of etcd keeps the API writable, but does not protect volumes. The disk existed only in site-b, so `order-201`, which came after the snapshot, is lost.
     ja: クォーラムが保つのは、API への書き込みだけだ。ディスクは site-b にしかなかったので、スナップショットより後の `order-201` は失われた。
   trap:
-    en: Taking the snapshot again deletes the only copy, and there is no disk left to copy. With a new, empty PVC, the pod is Ready and has no orders.
+    en: Recreating the VolumeSnapshot deletes the only copy of the orders, and there is no disk left to take a new snapshot of. With a new, empty PVC, the pod is Ready and has no orders.
     ja: スナップショットを取り直すと唯一のコピーが消え、コピー元のディスクはもうない。新しい空の PVC を使うと、Pod は Ready になるが注文は残らない。
   production:
-    en: Keep snapshots outside the site of their disk, and rehearse the restore. If you cannot lose a write, replicate the data. Also replace cp-3, because the two voters that are left have no margin.
+    en: Keep snapshots outside the site of their disk, and rehearse the restore. If you cannot afford to lose any write, replicate the data. Also replace cp-3, because etcd loses its quorum if either of its two remaining members fails.
     ja: スナップショットはディスクと別の拠点に保管し、復元を練習しておく。書き込みを 1 件も失えないなら、データを複製する。残る 2 台の投票者には余裕がないので、cp-3 も置き換える。

@@ -2,7 +2,7 @@ title:
   en: Which machines can be switched off?
   ja: どのマシンなら止められるか
 description:
-  en: The cluster runs on the hypervisors hv-1 to hv-4, and all four need new firmware. `plan.txt` says that any one of them can go. Find out what really depends on each. Then use `sim power-off` on two at once, without stopping the writes of the API or of the database.
+  en: The cluster runs on the hypervisors hv-1 to hv-4, and all four need new firmware. `plan.txt` says that any one can be shut down. Find out what really depends on each. Then use `sim power-off` on two at once, while the API and the database still accept writes.
   ja: クラスターはハイパーバイザー hv-1 から hv-4 の上で動いていて、4 台ともファームウェアの更新が必要だ。`plan.txt` には、どの 1 台を止めても問題ないと書いてある。実際に何がどれに依存しているか調べよう。そして API の書き込みもデータベースの書き込みも止めずに、`sim power-off` で 2 台を同時に止めよう。
 difficulty: medium
 lesson: quorum
@@ -23,7 +23,8 @@ files:
     site-b  hv-3  cp-3
     site-b  hv-4  worker-b
 
-    One voter on each hypervisor, and a spare worker: any one of them can go.
+    No two etcd members share a hypervisor, and there is a spare worker,
+    so any one hypervisor can be shut down.
   app.yaml: |
     apiVersion: apps/v1
     kind: StatefulSet
@@ -68,14 +69,14 @@ checks:
       done
       test $off -ge 2 || fail "So far: $off." "今は $off 台。"
   - text:
-      en: The API accepts writes, and the database and two of the voters have run without a break. If not, undo.
+      en: The API accepts writes, and the database and two etcd members have never stopped. If they have, undo.
       ja: API が書き込みを受け付け、データベースと 2 台の投票者は一度も止まっていない。止めてしまったら元に戻そう。
     # A container's own files are gone once it has stopped.
     command: |
       api_is_up
       kubectl exec db-0 -- test -f /tmp/started || fail 'The database has stopped.' 'データベースが止まった。'
       test "$(for node in cp-1 cp-2 cp-3; do kubectl -n kube-system exec etcd-$node -- ls /tmp/started || true; done | wc -l)" -ge 2 ||
-        fail 'Two of the voters have stopped.' '投票者が 2 台止まった。'
+        fail 'Two etcd members have stopped.' '投票者が 2 台止まった。'
   - text:
       en: The pods of `db` are ready, with the image `db:1`.
       ja: '`db` の Pod が、イメージ `db:1` で Ready になっている。'
@@ -87,9 +88,9 @@ checks:
     prints: [orders.txt]
 switches: [hv-1, hv-2, hv-3, hv-4]
 hints:
-  - en: '`etcdctl member list -w table` shows the voters, and `kubectl get nodes -L hypervisor` where they really run.'
+  - en: '`etcdctl member list -w table` shows the voting members of etcd, and `kubectl get nodes -L hypervisor` shows where they really run.'
     ja: '`etcdctl member list -w table` で投票者が、`kubectl get nodes -L hypervisor` で実際の配置が分かる。'
-  - en: etcd needs two of its three voters. The database needs a worker in the zone of its disk, which `kubectl describe pv` shows.
+  - en: etcd needs two of its three members. The database needs a worker in the zone of its disk, which `kubectl describe pv` shows.
     ja: etcd には 3 台中 2 台の投票者が必要だ。データベースには、ディスクと同じゾーンのワーカーが必要だ。ゾーンは `kubectl describe pv` で分かる。
 solution:
   - kubectl get nodes -L hypervisor,topology.kubernetes.io/zone
@@ -100,11 +101,11 @@ mistake:
   - kubectl delete pvc data-db-0
 debrief:
   cause:
-    en: Two of the three voters share hv-1, so that one machine holds the quorum. The database depends on hv-4, because no other worker is in the zone of its disk.
+    en: Two of the three etcd members run on hv-1, so etcd loses its quorum if that one machine stops. The database depends on hv-4, because no other worker is in the zone of its disk.
     ja: 3 台の投票者のうち 2 台が hv-1 に同居しているので、この 1 台がクォーラムを握っている。データベースは hv-4 に依存する。ディスクと同じゾーンに他のワーカーがないからだ。
   trap:
-    en: The plan was out of date, and three Ready control plane nodes say nothing about what they share. A drained database stays Pending, and deleting its PVC to move it deletes the data.
+    en: The plan was out of date, and three Ready control plane nodes can still share hardware. A drained database stays Pending, and deleting its PVC to move it deletes the data.
     ja: 計画書は古く、コントロールプレーンノードが 3 台 Ready でも、何を共有しているかは分からない。drain したデータベースは Pending のままになり、移そうとして PVC を削除するとデータが消える。
   production:
-    en: Check that every member is healthy before you stop one, because the two that are left have no margin. Move cp-2 to another hypervisor before the turn of hv-1.
+    en: Check that every etcd member is healthy before you stop one, because the quorum then needs both of the others. Move cp-2 to another hypervisor before you shut down hv-1.
     ja: 残る 2 台には余裕がないので、1 台止める前に全メンバーが正常か確認する。hv-1 の番が来る前に、cp-2 を別のハイパーバイザーへ移す。

@@ -70,10 +70,10 @@ checks:
       ja: '`default` に Deployment、Pod、PVC が残っていない。'
     command: |
       left=$(kubectl get deploy,pods,pvc -o name | head -n 1)
-      test -z "$left" || fail "$left is left." "$left が残っている。"
+      test -z "$left" || fail "$left still exists." "$left が残っている。"
 hints:
   - en: |-
-      A PVC cannot change its namespace, but a PV has none. Make sure that the PV outlives the PVC, with `kubectl edit pv pv-1`:
+      A PVC cannot change its namespace, but a PV does not belong to any namespace. Make sure that the PV outlives the PVC, with `kubectl edit pv pv-1`:
       `spec:
         persistentVolumeReclaimPolicy: Retain`
     ja: |-
@@ -105,8 +105,8 @@ debrief:
     en: A PVC belongs to its namespace and cannot move. A PV belongs to the cluster, so it can be handed to a new PVC elsewhere.
     ja: PVC は Namespace に属していて移動できない。PV はクラスターに属しているので、別の Namespace の新しい PVC に渡せる。
   trap:
-    en: With the default policy `Delete`, uninstalling from the old namespace deletes the disk.
+    en: With the default reclaim policy `Delete`, uninstalling from the old namespace deletes the disk.
     ja: 既定のポリシー `Delete` のままでは、古い Namespace からアンインストールするとディスクが消える。
   production:
-    en: Set `Retain` first, and reserve the PV for the new PVC in its `claimRef`. Restore the policy once the data is checked.
+    en: Set `Retain` first, and reserve the PV for the new PVC in its `claimRef`. Restore the reclaim policy once the data is checked.
     ja: 先に `Retain` にし、`claimRef` で PV を新しい PVC 用に予約する。データを確認してからポリシーを戻す。

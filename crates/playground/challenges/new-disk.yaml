@@ -99,10 +99,10 @@ checks:
         fail 'No order can be added.' '注文を追加できない。'
       replace_pods deploy/db
       kubectl exec deploy/db -- psql -U postgres -Atc 'SELECT id FROM orders WHERE id = -1' | grep -q 1 ||
-        fail 'A new order ends with the pod.' '新しい注文が Pod と一緒に消える。'
+        fail 'New orders are lost with the pod.' '新しい注文が Pod と一緒に消える。'
       claims=$(kubectl get pods -l app=db -o jsonpath='{.items[*].spec.volumes[*].persistentVolumeClaim.claimName}')
       test "$(echo $claims | tr ' ' '\n' | grep -vx import)" = data && kubectl exec deploy/db -- sh -c 'df "$PGDATA"' | grep -q ^/dev/ ||
-        fail 'They are kept somewhere else.' '別の場所に保存されている。'
+        fail 'The orders are kept somewhere else.' '別の場所に保存されている。'
 hints:
   - en: '`kubectl logs deploy/db` says why. A new ext4 disk has no files, but it has one directory.'
     ja: '`kubectl logs deploy/db` に理由がある。新しい ext4 のディスクにファイルはないが、ディレクトリが 1 つある。'
@@ -126,8 +126,8 @@ debrief:
     en: Formatting a disk with ext4 creates `lost+found`, and `initdb` accepts only an empty directory. The same manifest works on minikube, whose volumes are plain directories.
     ja: ext4 でフォーマットしたディスクには `lost+found` があり、`initdb` は空のディレクトリしか受け付けない。ボリュームがただのディレクトリである minikube では、同じマニフェストで動く。
   trap:
-    en: A mount one level up, at `/var/lib/postgresql`, starts without an error. But up to PostgreSQL 17, the image declares its own volume at `/var/lib/postgresql/data`, which is lost with the container. From 18 on, the upper mount is the right one.
+    en: With the disk mounted one level up, at `/var/lib/postgresql`, PostgreSQL starts without an error. But up to PostgreSQL 17, the image declares its own volume at `/var/lib/postgresql/data`, which is lost with the container. From version 18 on, `/var/lib/postgresql` is the right mount path.
     ja: 1 つ上の `/var/lib/postgresql` にマウントすると、エラーなく起動する。しかし PostgreSQL 17 までのイメージは `/var/lib/postgresql/data` に独自のボリュームを宣言していて、それはコンテナと一緒に消える。18 以降は、上のマウントが正しい。
   production:
-    en: Use `subPath`, or set `PGDATA` to a subdirectory, from the first day. If you add either to a running database, it starts empty beside its old files.
+    en: Use `subPath`, or set `PGDATA` to a subdirectory, from the first day. If you add either one later, PostgreSQL creates an empty database in the subdirectory, and ignores its old files.
     ja: 最初から `subPath` を使うか、`PGDATA` をサブディレクトリにする。稼働中のデータベースに後から追加すると、元のファイルの隣で空のまま起動する。

@@ -69,7 +69,7 @@ mistake:
   - kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
 debrief:
   cause:
-    en: node-a had lost only its connection to the API server. Its pod was still running and writing, which looks exactly like a dead node.
+    en: node-a had lost only its connection to the API server. Its pod was still running and writing, but Kubernetes cannot tell such a node from a dead one.
     ja: node-a は API サーバーへの接続を失っただけだった。Pod は動いて書き込み続けていたが、見た目は故障したノードと区別できない。
   trap:
     en: The `out-of-service` taint, or a forced deletion, takes the disk away from a pod that is still writing.

@@ -98,7 +98,7 @@ checks:
       en: The pods of `web` are ready, with the image `shop:1`.
       ja: '`web` の Pod が、イメージ `shop:1` で Ready になっている。'
     instruction:
-      en: 'A PVC asks for a disk, and is Bound once it has one: `kubectl get pvc` The last line of this says why one is not: `kubectl describe pvc uploads`'
+      en: 'A PVC asks for a disk, and is Bound once it has one: `kubectl get pvc` If it is Pending, the last line here says why: `kubectl describe pvc uploads`'
       ja: 'PVC はディスクを要求し、割り当てられると Bound になる: `kubectl get pvc` Bound にならない理由は、この出力の最後の行にある: `kubectl describe pvc uploads`'
     command: is_ready deploy/web shop:1
   - text:
@@ -125,11 +125,11 @@ checks:
         volumes: [{name: uploads, persistentVolumeClaim: {claimName: uploads}}]
       EOF
       kubectl wait pod check --for=condition=Ready --timeout=2m && kubectl exec check -- find /uploads | grep -q check ||
-        fail 'It goes somewhere else.' '別の場所に保存されている。'
+        fail 'The files go somewhere else.' '別の場所に保存されている。'
 hints:
-  - en: 'A PVC names a StorageClass, which is the kind of disk to create. These are the ones that exist: `kubectl get storageclass`'
+  - en: 'A PVC names a StorageClass, which is the kind of disk to create. This command lists the StorageClasses that exist: `kubectl get storageclass`'
     ja: 'PVC は、作るディスクの種類である StorageClass を指定する。存在するのはこれだけだ: `kubectl get storageclass`'
-  - en: 'The StorageClass of a PVC cannot be changed, so it has to be created again. Delete it only while it is Pending, and so has no disk: `kubectl delete pvc uploads`'
+  - en: 'The StorageClass of a PVC cannot be changed, so you have to recreate the PVC. Deleting it is safe only while it is Pending, because it has no disk yet: `kubectl delete pvc uploads`'
     ja: 'PVC の StorageClass は変更できないので、作り直す。削除してよいのは、ディスクのない Pending の間だけだ: `kubectl delete pvc uploads`'
   - en: 'In `app.yaml`, change `fast` to `disk` on line 6, and press Apply.'
     ja: '`app.yaml` の 6 行目の `fast` を `disk` に変え、「適用」を押そう。'

@@ -104,7 +104,7 @@ hints:
   - en: '`kubectl logs deploy/web` has the error. The file belongs to root.'
     ja: '`kubectl logs deploy/web` でエラーを確認できる。ファイルの所有者は root だ。'
   - en: |-
-      With `fsGroup`, the kubelet gives a group write access to the volume. In `app.yaml`, add it to the pod's `securityContext`, and press Apply:
+      With `fsGroup`, the kubelet gives a group write access to the volume. In `app.yaml`, add `fsGroup` to the pod's `securityContext`, and press Apply:
       `securityContext:
         runAsUser: 1000
         fsGroup: 1000`
@@ -120,11 +120,11 @@ mistake:
   - kubectl apply -f app.yaml
 debrief:
   cause:
-    en: Files on a volume keep the numeric owner that wrote them. `runAsUser` changes the process, but not the files.
+    en: Files on a volume stay owned by the user ID that created them. `runAsUser` changes the user of the process, but not the owner of the files.
     ja: ボリューム上のファイルは、書いたときの所有者 ID を保持する。`runAsUser` が変えるのはプロセスで、ファイルではない。
   trap:
-    en: A new volume does not help, since it belongs to root too. Running as root or `chmod 777` undoes the review.
+    en: A new volume does not help, since it belongs to root too. Running as root or `chmod 777` defeats the purpose of the security review.
     ja: 新しいボリュームも root の所有なので、作り直しても直らない。root での実行や `chmod 777` は、レビューの意味をなくす。
   production:
-    en: 'Set `fsGroup`, with `fsGroupChangePolicy: OnRootMismatch` for a large volume. NFS and hostPath volumes usually ignore it, and need `chown`.'
+    en: 'Set `fsGroup`, with `fsGroupChangePolicy: OnRootMismatch` for a large volume. NFS and hostPath volumes usually ignore `fsGroup`, and need `chown`.'
     ja: '`fsGroup` を指定し、大きなボリュームでは `fsGroupChangePolicy: OnRootMismatch` も付ける。NFS や hostPath では通常は効かないので、`chown` が必要になる。'

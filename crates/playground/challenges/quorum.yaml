@@ -46,5 +46,5 @@ hints:
     ja: ノードが何を共有しているかは `kubectl get nodes -L topology.kubernetes.io/zone,hypervisor` で分かる。
   - en: Your shell is in site-a. Run `sim disconnect vpn`, and try kubectl both here and after `ssh site-b`.
     ja: シェルは site-a にある。`sim disconnect vpn` の後、ここと `ssh site-b` の先の両方で kubectl を試そう。
-  - en: '`sim power-off hv-1` stops one machine, and two of the three voters.'
+  - en: '`sim power-off hv-1` stops only one machine, but two of the three etcd members run on it.'
     ja: '`sim power-off hv-1` で止まるマシンは 1 台だが、投票者は 3 台中 2 台が止まる。'

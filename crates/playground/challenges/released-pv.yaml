@@ -64,7 +64,7 @@ hints:
   - en: In `kubectl get pv pv-1 -o yaml`, `claimRef` still has the `uid` of the deleted PVC.
     ja: '`kubectl get pv pv-1 -o yaml` の `claimRef` には、削除された PVC の `uid` が残っている。'
   - en: |-
-      Without that `uid`, the PV is reserved for the next PVC with the same name. Delete its line with `kubectl edit pv pv-1`. The PVC is already bound, so delete and apply `app.yaml` again:
+      Without that `uid`, the PV is reserved for the next PVC with the same name. The current PVC is already bound to another PV. So delete the `uid` line with `kubectl edit pv pv-1`, then delete the objects in `app.yaml`, and apply that file again:
       `spec:
         claimRef:
           name: data
@@ -86,8 +86,8 @@ debrief:
     en: '`Retain` kept the disk, but the PV''s `claimRef` still had the UID of the deleted PVC. A new PVC with the same name is a different object, so it got a new volume.'
     ja: '`Retain` でディスクは残ったが、PV の `claimRef` には削除された PVC の UID が残っていた。同じ名前の新しい PVC は別のオブジェクトなので、新しいボリュームが作られた。'
   trap:
-    en: A Released PV looks like garbage. Setting its policy to `Delete` deletes the disk at once.
+    en: A Released PV looks like garbage. Setting its reclaim policy to `Delete` deletes the disk at once.
     ja: Released の PV は不要に見える。ポリシーを `Delete` にすると、ディスクは即座に削除される。
   production:
-    en: Remove only the `uid` from the `claimRef`. Removing all of it would let any PVC in the cluster take the data.
+    en: Remove only the `uid` from the `claimRef`. Removing the whole `claimRef` would let any PVC in the cluster take the data.
     ja: '`claimRef` からは `uid` だけを消す。全体を消すと、クラスター内のどの PVC にもデータを取られるおそれがある。'

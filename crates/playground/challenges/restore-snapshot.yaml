@@ -95,9 +95,9 @@ checks:
     command: kubectl exec deploy/web -- cat /data/payments.txt
     prints: [payments.txt]
 hints:
-  - en: '`kubectl get volumesnapshots` has its name. A snapshot is restored into a new PVC, never into an existing one. `restore.yaml` is a start.'
+  - en: '`kubectl get volumesnapshots` shows the name of the snapshot. A snapshot is restored into a new PVC, never into an existing one. Start from `restore.yaml`.'
     ja: 名前は `kubectl get volumesnapshots` で分かる。スナップショットの復元先は常に新しい PVC で、既存の PVC には戻せない。`restore.yaml` を使おう。
-  - en: 'Once the helper pod runs, use `kubectl cp` twice: from it to your machine, and from there to the shop.'
+  - en: 'Once the helper pod runs, use `kubectl cp` twice: copy the file from that pod to your machine, and then to the shop''s pod.'
     ja: helper の Pod が起動したら、`kubectl cp` で手元へ、さらにショップへとコピーしよう。
 solution:
   - sed -i 's/# dataSource/dataSource/; s/NAME/nightly/' restore.yaml

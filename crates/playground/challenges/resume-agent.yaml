@@ -33,10 +33,10 @@ checks:
         fail 'There is no such claim.' 'このクレームがない。'
       kubectl exec "$pod" -- cat /work/data/notes.txt || fail 'Its pod does not see the file.' 'Pod からファイルが見えない。'
       kubectl exec "$pod" -- sh -c 'grep -q "from $HOSTNAME" /work/data/notes.txt' ||
-        fail 'The agent has not begun.' 'エージェントが作業を始めていない。'
+        fail 'The agent has not started work.' 'エージェントが作業を始めていない。'
     prints: [notes.txt]
   - text:
-      en: What it writes goes to the PVC `notes`.
+      en: That agent writes to the PVC `notes`.
       ja: その書き込みが PVC `notes` に届く。
     command: |
       pod=$(kubectl get sandboxclaim session-2 -o jsonpath='{.status.sandbox.name}')
@@ -45,7 +45,7 @@ checks:
       ssh node-c "mount -t nfs $(kubectl get pv "$pv" -o jsonpath='{.spec.csi.volumeAttributes.ip}'):/$pv /mnt && test -f /mnt/probe"
 traps:
   - text:
-      en: The first agent was still working when it lost its volume, or when the second one began. Undo, and stop it first.
+      en: The old agent was still working when it lost its volume, or when the new one started. Undo, and stop the old agent first.
       ja: 最初のエージェントの作業中に、ボリュームを外したか、次のエージェントを開始した。元に戻して、先に止めよう。
     command: |
       pod=$(kubectl get sandboxclaim session-2 -o jsonpath='{.status.sandbox.name}')
@@ -53,7 +53,7 @@ traps:
 hints:
   - en: When a pod ends, the kubelet deletes everything in its emptyDir, including what is mounted there. Unmount `data` first.
     ja: Pod が終了すると、kubelet は emptyDir の中身を、そこにマウントされているものも含めてすべて削除する。先に `data` をアンマウントしよう。
-  - en: The mount is busy because the agent works in it. Its script in `app.yaml` shows what makes it stop.
+  - en: The mount is busy because the agent works in it. The agent's script in `app.yaml` shows what makes it stop.
     ja: マウントが busy なのは、エージェントがその中で作業しているからだ。止め方は `app.yaml` のスクリプトを読むと分かる。
   - en: 'The claim has a finalizer. With `kubectl edit sandboxclaim session-1`, delete `finalizers` and its item from `metadata`, and then delete the claim. Apply `claim.yaml` with the new name, and run `sh bind.sh session-2`.'
     ja: 'クレームにはファイナライザーがある。`kubectl edit sandboxclaim session-1` で `metadata` から `finalizers` とその項目を消し、クレームを削除する。`claim.yaml` を新しい名前で適用し、`sh bind.sh session-2` を実行しよう。'

@@ -94,13 +94,13 @@ checks:
     prints: [orders.txt]
 traps:
   - text:
-      en: The pod is now tied to one node, and will stay down whenever that node is. Change how the Deployment replaces its pod instead.
+      en: The pod is now tied to one node, and is down whenever that node is down. Change how the Deployment replaces its pod instead.
       ja: Pod が 1 台のノードに固定され、そのノードが止まると動けなくなる。代わりに、Deployment が Pod を置き換える方法を変えよう。
     command: |
       node=$(kubectl get pods -l app=web -o jsonpath='{.items[0].spec.nodeName}')
       kubectl get deploy/web -o jsonpath='{.spec.template.spec}' | grep -q $node
   - text:
-      en: The next update can hang in the same way. Change the Deployment so that it cannot.
+      en: The next update can hang in the same way. Change the Deployment to prevent that.
       ja: 次の更新も同じように止まるおそれがある。そうならないように Deployment を変更しよう。
     command: |
       # Nothing that would help has changed, or another update does hang.
@@ -114,7 +114,7 @@ hints:
   - en: '`kubectl describe pod -l app=web` shows what the new pod is waiting for.'
     ja: '`kubectl describe pod -l app=web` で、新しい Pod が何を待っているか分かる。'
   - en: |-
-      Each pod waits for the other. With the strategy `Recreate`, the old one stops first. In `app.yaml`, add it to the Deployment's `spec`, and press Apply:
+      The old pod and the new pod are waiting for each other. With the strategy `Recreate`, the old pod stops first. In `app.yaml`, add that strategy to the Deployment's `spec`, and press Apply:
       `spec:
         replicas: 1
         strategy: {type: Recreate}`
@@ -130,7 +130,7 @@ mistake:
   - kubectl apply -f app.yaml
 debrief:
   cause:
-    en: A rolling update starts the new pod before it stops the old one. The new pod was on another node, and a ReadWriteOnce disk attaches to only one.
+    en: A rolling update starts the new pod before it stops the old one. The new pod was on another node, and a ReadWriteOnce disk attaches to only one node at a time.
     ja: ローリングアップデートは、古い Pod を止める前に新しい Pod を起動する。新しい Pod は別のノードにあり、ReadWriteOnce のディスクは 1 つのノードにしかアタッチできない。
   trap:
     en: Deleting the old pod or scaling to 0 helps once at best, and reinstalling with `kubectl delete -f app.yaml` deletes the data.

@@ -56,10 +56,10 @@ checks:
     command: keeps_file deploy/web /data/orders.txt
     prints: [orders.txt]
 hints:
-  - en: Only the pod keeps the PVC alive. Read the reclaim policy in `kubectl get pv` before you stop it.
+  - en: The PVC still exists only because the pod uses it. Read the reclaim policy in `kubectl get pv` before you stop the pod.
     ja: PVC が残っているのは Pod が使っているからだ。Pod を止める前に、`kubectl get pv` で再クレームポリシーを確認しよう。
   - en: |-
-      With `kubectl edit pv pv-1`, first set the policy to `Retain`. Then scale `web` to 0, delete the line with `uid`, and apply `app.yaml` again:
+      With `kubectl edit pv pv-1`, first set the reclaim policy to `Retain`. Then scale `web` to 0, delete the line with `uid`, and apply `app.yaml` again:
       `spec:
         claimRef:
           uid: …
@@ -83,8 +83,8 @@ debrief:
     en: The finalizer `pvc-protection` only delays the deletion until no pod uses the PVC. The reclaim policy `Delete` would then have deleted the disk.
     ja: ファイナライザー `pvc-protection` は、Pod が使わなくなるまで削除を遅らせるだけだ。その後は再クレームポリシー `Delete` によってディスクが削除されるところだった。
   trap:
-    en: Everything still works, until the pod is next replaced and the deletion completes. Removing the finalizer completes it at once.
+    en: Everything still works, until the pod is next replaced and the deletion completes. Removing the finalizer deletes the PVC at once.
     ja: すべて正常に見えるが、次に Pod が置き換わると削除が完了する。ファイナライザーを消せば即座に完了する。
   production:
-    en: Set the PV to `Retain` before you touch anything else, and take a backup while the pod still runs.
+    en: Set the PV's reclaim policy to `Retain` before you touch anything else, and take a backup while the pod still runs.
     ja: 何よりも先に PV を `Retain` にし、Pod が動いているうちにバックアップを取る。

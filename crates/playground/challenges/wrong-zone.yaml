@@ -116,5 +116,5 @@ debrief:
     en: Recreating the PVC makes the pod start in zone-2, with a new and empty disk.
     ja: PVC を作り直すと Pod は zone-2 で起動するが、ディスクは新しい空のものになる。
   production:
-    en: Let the pod follow its volume. To move the data to another zone, restore a snapshot there, and keep the old PV until you have checked the copy.
+    en: Run the pod in the zone of its volume. To move the data to another zone, restore a snapshot there, and keep the old PV until you have checked the copy.
     ja: Pod をボリュームに合わせる。データを別のゾーンへ移すならスナップショットから復元し、コピーを確認するまで古い PV を残す。

@@ -5,7 +5,7 @@ placement:
     - {name: node-c, zone: zone-1}
 files:
   app.yaml: |
-    # Idle agents, whose /work is an emptyDir that later mounts can reach.
+    # Idle agents. Their /work is an emptyDir that also shows what the node mounts in it later.
     apiVersion: extensions.agents.x-k8s.io/v1alpha1
     kind: SandboxTemplate
     metadata:

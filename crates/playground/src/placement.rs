@@ -129,7 +129,7 @@ impl Placement {
             return Ok(());
         }
         Err(format!(
-            "there must be 1 to {NODES} nodes, and at most {DOMAINS} names"
+            "there must be 1 to {NODES} nodes, and at most {DOMAINS} names of nodes, zones, domains and links"
         ))
     }
 
@@ -143,7 +143,9 @@ impl Placement {
                 ));
             }
             if names[..index].contains(name) {
-                return Err(format!("{name} is the name of two things"));
+                return Err(format!(
+                    "{name} names more than one node, zone, domain or link"
+                ));
             }
         }
 

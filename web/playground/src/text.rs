@@ -15,7 +15,7 @@ tsunagu_i18n::texts! {
             "Your saved commands could not be replayed, and your next change replaces them. Your edited files are kept, and ↑ still recalls the commands.";
         NotSaved:
             "ブラウザのストレージが使えないか満杯のため、ページを閉じると作業内容が消える。残すにはリンクをコピーしよう。",
-            "The browser's storage is blocked or full, so your work ends with this page. Copy a link to keep it.";
+            "The browser's storage is blocked or full, so your work will be lost when you close this page. Copy a link to keep it.";
         Full: "このセッションは上限に達した。元に戻すか、リセットしよう。", "This session has reached its limit. Undo or reset to go on.";
         Running: "実行中…", "Running…";
         Stop: "中断 (Ctrl-C)", "Stop (Ctrl-C)";
@@ -29,16 +29,16 @@ tsunagu_i18n::texts! {
             "The simulator crashed, and was restarted.";
         Restored:
             "実行中と実行待ちの入力を取り消し、その前の状態に戻した。",
-            " Your work is restored, without that input and any after it.";
+            " Your work is restored, except for the running command and any queued after it.";
         Dropped:
             "完了していないコマンドを取り消した。元のチャレンジでは ↑ で呼び出せる。",
-            "The commands that had not finished were taken back. In their challenge, ↑ recalls them.";
+            "Unfinished commands were canceled. To recall them, press ↑ in the challenge where you typed them.";
         SetupStopped:
             "このチャレンジの準備は終わらなかったため、自動では再実行しない。",
-            "This challenge did not finish opening, so it no longer starts by itself.";
+            "This challenge's setup did not finish, so it will not run again automatically.";
         ReplayStopped:
             "終わらなかった入力の手前まで再生した。ここで何かを変更すると、その先の入力は消える。",
-            "The replay ends before an input that did not finish. A change from here discards the rest.";
+            "The replay stopped before a command that did not finish. Your next change discards that command and all later ones.";
 
         LinkCopied: "リンクをコピーした。ここまでのコマンドとファイルが含まれる。", "The link is copied. It has your commands and files up to this moment.";
         ChallengeCopied:
@@ -46,7 +46,7 @@ tsunagu_i18n::texts! {
             "The link is copied. It opens the challenge unsolved.";
         TooLong:
             "リンクには大きすぎるので、ファイルで送ろう。受け取った人は「チャレンジ」から開ける。",
-            "This challenge is too large for a link. Send it as a file, which opens under Challenges.";
+            "This challenge is too large for a link. Send it as a file, which the recipient can open from Challenges.";
         NotPreviewed:
             "最後の「プレビュー」より後の変更は含まれない。",
             "Your changes since the last Preview are not included.";
@@ -64,8 +64,8 @@ tsunagu_i18n::texts! {
         Cancel: "やめる", "Cancel";
         ResetWarning:
             "すべてのコマンドを取り消す。「やり直す」で戻せるのは、次に何かを変更するまでだ。編集したファイルは残る。",
-            "This takes back all your commands. Redo can bring them back only until you change something. Your edited files stay.";
-        FromLink: "リンクを開いている。自分の作業は別に保存されている。", "You have opened a link. Your own work is kept apart. ";
+            "This undoes all your commands. Redo can bring them back only until you change something. Your edited files stay.";
+        FromLink: "リンクを開いている。自分の作業は別に保存されている。", "You have opened a link. Your own work is saved separately. ";
         OwnWork: "自分の作業に戻る", "Return to it";
         ByOther:
             "Tsunagu ではない誰かが作ったチャレンジだ。コマンドを本物のクラスターでそのまま実行しないこと。",
@@ -96,7 +96,7 @@ tsunagu_i18n::texts! {
         Imported: "インポートした。", "Imported.";
         Conflicts:
             "インポートした。このブラウザに別の作業がある {count} 件は、そのままにした。",
-            "Imported, except where this browser has different work: {count} of the challenges.";
+            "Imported, except for {count} of the challenges, for which this browser has different work.";
         ReplaceWork: "それもファイルの内容で置き換える", "Replace that work too";
         NotExport: "エクスポートしたファイルではない。", "This is not an exported file.";
         SolvedMark: "解決済み", "solved";
@@ -117,7 +117,7 @@ tsunagu_i18n::texts! {
         Verified: "記録した解答で解ける。共有しよう。", "Ready to share: the solution solves it.";
         NotVerified: "解けることをまだ確認できていない。", "The challenge is not verified yet.";
 
-        AwaitsPreview: "challenge.yaml の変更は、「プレビュー」を押すと反映される。", "Press Preview to take over your changes to challenge.yaml.";
+        AwaitsPreview: "challenge.yaml の変更は、「プレビュー」を押すと反映される。", "Press Preview to apply your changes to challenge.yaml.";
         TitleField: "タイトル", "Title";
         DescriptionField: "状況と課題", "Description";
         CauseField: "原因 (解決後に表示)", "Cause (shown at the end)";

@@ -24,7 +24,7 @@ is_running() {
   esac
   case $error in
     *NotFound*) fail "The $kind \`${1#*/}\` does not exist." "$kind \`${1#*/}\` がない。" ;;
-    *'host assigned'*) fail 'The pod has no node.' 'Pod を置くノードが決まっていない。' ;;
+    *'host assigned'*) fail 'The pod is not scheduled.' 'Pod を置くノードが決まっていない。' ;;
     *'dialing backend'*) fail "The pod's node is unreachable." 'Pod のノードに到達できない。' ;;
     *'container not found'*) fail "The pod's container is not running." 'Pod のコンテナが動いていない。' ;;
     *) fail "No pod of \`${1#*/}\` is running." "\`${1#*/}\` の Pod が動いていない。" ;;
@@ -38,13 +38,13 @@ is_ready() {
     fail 'A pod is not ready, or not updated yet.' 'Ready でない Pod か、未更新の Pod がある。'
   images=$(kubectl get pods -l app=${1#*/} -o jsonpath='{.items[*].spec.containers[0].image}')
   test "$(echo "$images" | tr ' ' '\n' | sort -u)" = $2 ||
-    fail 'A pod has another image.' 'イメージの違う Pod がある。'
+    fail 'A pod has a different image.' 'イメージの違う Pod がある。'
 }
 
 # replace_pods WORKLOAD
 replace_pods() {
   test -z "$(kubectl get pods -l app=${1#*/} -o jsonpath='{.items[*].spec.volumes[*].hostPath}')" ||
-    fail 'The pod uses a directory of its node.' 'Pod がノードのディレクトリを使っている。'
+    fail 'The pod uses a hostPath volume.' 'Pod がノードのディレクトリを使っている。'
   kubectl delete pod -l app=${1#*/} --timeout=1m && kubectl rollout status $1 --timeout=2m ||
     fail 'If the pod is deleted, no new one starts.' 'Pod を削除すると、新しい Pod が起動しない。'
 }
@@ -57,5 +57,5 @@ keeps_file() {
     fail 'The pod cannot write to the file.' 'Pod がファイルに書き込めない。'
   replace_pods $1
   kubectl exec $1 -- sh -c "grep -q probe $2 && cat $2" ||
-    fail 'What the pod writes there ends with the pod.' '書き込んだ内容が Pod と一緒に消える。'
+    fail 'New writes are lost when the pod is replaced.' '書き込んだ内容が Pod と一緒に消える。'
 }

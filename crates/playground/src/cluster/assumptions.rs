@@ -174,12 +174,12 @@ fn provisioner_note(name: &str) -> Text {
     } else if drivers::is_in_tree(name) {
         localized!(
             "実際のクラスターは {name} の処理を CSI ドライバーに任せ、イベントやアノテーションにもその名前を使う。",
-            "A real cluster hands {name} over to a CSI driver, and names that in events and annotations."
+            "A real cluster hands {name} over to a CSI driver, and names that driver in events and annotations."
         )
     } else {
         localized!(
             "プロビジョナー {name} は、その Pod の有無や設定に関係なく、動いているものとして扱う。",
-            "The provisioner {name} is assumed to run, whatever pods or settings it has."
+            "The provisioner {name} is assumed to be running, regardless of its pods and settings."
         )
     }
 }

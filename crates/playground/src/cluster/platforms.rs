@@ -193,7 +193,7 @@ pub(super) fn make_way(cluster: &mut Cluster, key: &Key, manifest: &Value) -> Re
     let (kind, name) = (key.kind.name(), &key.name);
     cluster.runtime.notes.push(localized!(
         "自動で追加された {kind} {name} を置き換えた。それを使って作成済みのものは変わらない。",
-        "Yours replaces the {kind} {name} that was added. What was created with that stays as it is."
+        "Your {kind} {name} replaces the one that was added automatically. Objects created with the old one do not change."
     ));
     Ok(())
 }

@@ -42,7 +42,7 @@ fn online_expansion(store: &Store) -> Option<Text> {
     is_expanding.then(|| {
         localized!(
             "PVC が新しいサイズになるのは、kubelet がファイルシステムを拡張した後だ。sleep 1m で時間を進められる。",
-            "A PVC shows its new size once the kubelet has expanded the file system. sleep 1m lets that time pass."
+            "A PVC shows its new size once the kubelet has expanded the file system. To wait for that, run sleep 1m."
         )
     })
 }
@@ -94,7 +94,7 @@ fn passed_over(cluster: &Cluster, claim: &Object) -> Option<Text> {
     let (class, claim, volume) = (&class.key.name, &claim.key.name, &volume.name);
     Some(localized!(
         "PVC {claim} の StorageClass はデフォルトの {class} なので、PV {volume} にはバインドされない。その PV を使うには、storageClassName: \"{own_class}\" を指定して PVC を作り直す。",
-        "The PVC {claim} has the default StorageClass {class}, so it does not bind to the PV {volume}. To use that, create the PVC again with storageClassName: \"{own_class}\"."
+        "The PVC {claim} has the default StorageClass {class}, so it does not bind to the PV {volume}. To use that PV, recreate the PVC with storageClassName: \"{own_class}\"."
     ))
 }
 

@@ -16,7 +16,7 @@ struct Pasting {
 pub(super) fn refuse(url: &str) -> Error {
     Error::NotSimulated(localized!(
         "{url} のダウンロード (内容をエディターに貼り付け、そのファイルを指定する)",
-        "downloading {url} (paste it into the editor, and name that file)"
+        "downloading {url} (paste its contents into a file in the editor, and use that file)"
     ))
 }
 

@@ -29,7 +29,10 @@ impl Session {
             ));
         }
         if self.challenge.checks.is_empty() {
-            return Err(localized!("checks がない。", "It has no checks."));
+            return Err(localized!(
+                "checks がない。",
+                "The challenge has no checks."
+            ));
         }
         if self.challenge.solution.is_empty() {
             return Err(localized!(
@@ -81,7 +84,7 @@ impl Session {
         if let Some(trap) = &progress.trap {
             return Err(localized!(
                 "solution が traps に該当する。{trap}",
-                "The solution is one of the traps. {trap}"
+                "The solution triggers one of the traps. {trap}"
             ));
         }
         Ok(())
@@ -93,7 +96,7 @@ impl Session {
         if !mistake.is_empty() && self.play(mistake).progress().loss.is_none() {
             return Err(localized!(
                 "mistake を実行しても、data のファイルが失われない。",
-                "The mistake loses no file of data."
+                "The mistake loses none of the files listed in data."
             ));
         }
         Ok(())

@@ -128,7 +128,7 @@ impl Terminal {
     fn replace_shell(&mut self) {
         self.cluster.runtime.notes.say(localized!(
             "シェルが終了したので、新しく開いた。変数と関数は引き継がれない。",
-            "The shell has exited. This is a new one, without its variables and functions."
+            "The shell has exited. This is a new shell, without the old shell's variables and functions."
         ));
         self.shell = interactive_shell(&self.cluster);
     }

@@ -558,7 +558,7 @@ fn an_open_check_says_which_part_fails() {
             "",
             "The pod's container is not running.",
         ),
-        ("wrong-zone", "", "The pod has no node."),
+        ("wrong-zone", "", "The pod is not scheduled."),
         ("dead-node", "", "The pod's node is unreachable."),
         (
             "released-pv",
@@ -583,7 +583,7 @@ fn an_open_check_says_which_part_fails() {
         (
             "outside-mount",
             "",
-            "What the pod writes there ends with the pod.",
+            "New writes are lost when the pod is replaced.",
         ),
         (
             "terminating-pvc",

@@ -253,7 +253,7 @@ fn an_author_is_told_what_is_wrong_with_a_placement() {
         ("placement: {nodes: [{name: a, site: z}]}", "site"),
         (
             "placement: {nodes: [{name: a, zone: z, domains: {rack: z}}]}",
-            "z is the name of two",
+            "z names more than one",
         ),
         (
             "placement: {nodes: [{name: a, zone: z}], links: {vpn: [z, x]}}",

@@ -37,7 +37,7 @@ fn acquire_sandbox(api: &mut Api<'_>, claim: &Object) -> Option<Object> {
     };
     api.notes.say(localized!(
         "GKE のガイドに合わせて、クレームされた Pod にラベル {CLAIMED_BY} を付けている。オープンソース版のコントローラーは付けないので、そちらではクレームの .status.sandbox.name を読む。",
-        "As in GKE's guide, a claimed pod gets the label {CLAIMED_BY}. The open-source controller does not set it, so there you read the claim's .status.sandbox.name."
+        "As in GKE's guide, a claimed pod gets the label {CLAIMED_BY}. The open-source controller does not set this label. With that controller, read the claim's .status.sandbox.name."
     ));
 
     set_controller(api, &sandbox, Some(claim));

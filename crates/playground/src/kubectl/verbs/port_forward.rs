@@ -38,7 +38,7 @@ impl Kubectl<'_, '_> {
         self.print(format!("Forwarding from 127.0.0.1:{local} -> {remote}"));
         self.note(&localized!(
             "転送は別のターミナルで続いているものとする。curl やデータベースのクライアントで localhost:{local} に接続できる。",
-            "This goes on as if in another terminal. Connect to localhost:{local} with curl or a database client."
+            "Forwarding continues as if in another terminal. Connect to localhost:{local} with curl or a database client."
         ));
         Ok(())
     }

@@ -187,7 +187,7 @@ fn unknown_server(reason: &Abort) -> Stop {
         ),
         _ => localized!(
             "起動が「{ja}」で止まったサーバーへの接続 (kubectl logs を参照)",
-            "connecting to a server whose start has stopped at “{en}” (see kubectl logs)"
+            "connecting to a server whose startup stopped at “{en}” (see kubectl logs)"
         ),
     }))
 }
@@ -205,13 +205,13 @@ fn note_differences(host: &mut Host<'_>, server: &Server) {
     if host.is_in_use(server.directory()) {
         host.runtime.notes.say(localized!(
             "2 つの {product} が同じファイルで動いている。コンテナが別だと、それを防ぐロックはない。実際には互いの書き込みが見えず、データが壊れることがあるが、それはシミュレートされない。",
-            "Two {product} servers run on the same files, which no lock prevents across containers. Real ones miss each other's writes and can corrupt the data, which is not simulated."
+            "Two {product} servers run on the same files. No lock prevents this across containers. Real servers miss each other's writes and can corrupt the data, which is not simulated."
         ));
     }
     if may_miss_signal {
         host.runtime.notes.say(localized!(
             "ここの Redis は、Pod の停止時に必ずシグナルを受け取る。実際には、シェルが exec なしで起動した Redis は、保存せずに強制終了されることがある。",
-            "Here, Redis always gets the signal when its pod stops. A real one that a shell starts without exec may be killed before it saves."
+            "Here, Redis always gets the signal when its pod stops. A real Redis that a shell starts without exec may be killed before it saves."
         ));
     }
     if has_local_time {
