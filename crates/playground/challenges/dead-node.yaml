@@ -62,7 +62,7 @@ traps:
     command: |
       kubectl get node node-a
       test "$(kubectl get pod db-0 -o jsonpath='{.status.containerStatuses[0].restartCount}')" = 0
-      # The 1 keeps a leading zero from meaning octal.
+      # The prefix 1 keeps a minute such as 08 from being read as octal.
       minute() { echo 1$(kubectl get pod db-0 -o jsonpath="{$1}" | cut -d: -f2); }
       scheduled=$(minute '.status.conditions[?(@.type=="PodScheduled")].lastTransitionTime')
       started=$(minute '.status.containerStatuses[0].state.running.startedAt')

@@ -71,7 +71,7 @@ checks:
   - text:
       en: The API accepts writes, and the database and two etcd members have never stopped. If they have, undo.
       ja: API が書き込みを受け付け、データベースと 2 台の投票者は一度も止まっていない。止めてしまったら元に戻そう。
-    # A container's own files are gone once it has stopped.
+    # The setup creates /tmp/started in each container, and the file is lost if the container stops.
     command: |
       api_is_up
       kubectl exec db-0 -- test -f /tmp/started || fail 'The database has stopped.' 'データベースが止まった。'

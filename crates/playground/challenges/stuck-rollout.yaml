@@ -103,7 +103,8 @@ traps:
       en: The next update can hang in the same way. Change the Deployment to prevent that.
       ja: 次の更新も同じように止まるおそれがある。そうならないように Deployment を変更しよう。
     command: |
-      # Nothing that would help has changed, or another update does hang.
+      # The trap applies if the strategy, the scheduling and the access mode are unchanged, or if
+      # another rollout hangs.
       kubectl get deploy/web -o yaml > /tmp/web.yaml
       test "$(grep -cE 'max.*: 25%' /tmp/web.yaml)" = 2 && ! grep -E 'nodeName|nodeSelector|affinity' /tmp/web.yaml &&
         ! kubectl get pvc | grep RWX && exit

@@ -1,4 +1,4 @@
-# Three voters in two sites. The two in site-a share a hypervisor.
+# Three etcd members in two sites. The two in site-a share a hypervisor.
 placement:
   nodes:
     - {name: cp-1, zone: site-a, controlPlane: true, domains: {hypervisor: hv-1}}

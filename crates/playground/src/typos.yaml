@@ -96,7 +96,7 @@ fields: involvedObject.apiVersion involvedObject.fieldPath involvedObject.kind i
   spec.schedulerName spec.serviceAccountName spec.type spec.unschedulable status.nominatedNodeName
   status.phase status.podIP status.podIPs status.replicas status.successful type
 
-# Only those that look like a typo of a simulated one.
+# Real programs. Only those whose names look like a typo of a simulated program are listed.
 programs: cdc cpp dc ddd etcdutl gbase64 gbasename gdirname gmd5sum gprintf greadlink grealpath gsha256sum
   gtimeout gtruncate kubectx killall5 md2sum md4sum nl print red rt tset sls rmr tart
 
@@ -106,7 +106,8 @@ verbs: annotate apply cordon create delete describe drain explain expose get lab
 formats: custom-columns custom-columns-file go-template go-template-file json jsonpath jsonpath-as-json
   jsonpath-file kyaml name template templatefile wide yaml
 
-# The mount options of every file system and of three, without a leading `no`. They are accepted.
+# The mount options that are accepted, without a leading `no`. `mount` has those of every file
+# system, and the next three lists have those of NFS, ext4 and XFS.
 # Source: mount(8), nfs(5), ext4(5) and xfs(5).
 mount: _netdev acl async atime auto bind comment context defaults defcontext dev diratime dirsync exec fail
   fscontext group iversion lazytime loud mand owner relatime ro rootcontext rw seclabel silent strictatime suid
@@ -124,7 +125,7 @@ mount.xfs: align allocsize attr2 bsdgroups dax discard filestreams gqnoenforce g
   inode64 largeio logbsize logbufs logdev pqnoenforce pquota prjquota qnoenforce quota recovery rtdev sunit
   swalloc swidth sysvgroups uqnoenforce uquota usrquota uuid wsync
 
-# The other values of `fsType` that some driver takes.
+# The values of `fsType` that some driver takes, apart from ext2, ext3, ext4 and xfs.
 filesystems: btrfs ceph cifs f2fs gfs2 nfs nfs4 ntfs ocfs2 smb vfat zfs
 
 # The parameters of a StorageClass under csi.storage.k8s.io/. Source: the external-provisioner.

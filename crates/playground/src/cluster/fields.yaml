@@ -1,9 +1,10 @@
 # What the playground does with each field, by its type in ../store/schema.txt. A field that is in
-# neither list is stored and ignored, and the reader is told so once. Before that,
-# ../store/validate/rules.txt refuses the few fields that it cannot validate.
+# neither `actedOn` nor `refused` is stored and ignored, and the reader is told so once. Before
+# these lists apply, ../store/validate/rules.txt refuses the few fields that it cannot validate.
 
-# The allowlist. `field=a|b` covers only these values, items of a list, or keys of a map. It also has
-# the fields that a real cluster only stores, and the defaults that describe what happens here.
+# The allowlist. `field=a|b` covers only these values, items of a list, or keys of a map. The list
+# also has the fields that a real cluster only stores, and the default values that match what the
+# playground does.
 actedOn:
   ObjectMeta: >-
     annotations creationTimestamp deletionGracePeriodSeconds deletionTimestamp finalizers
@@ -158,8 +159,8 @@ actedOn:
     publishNotReadyAddresses selector sessionAffinity=None type
   ServicePort: name nodePort port protocol=TCP targetPort
 
-# The fields that would change what happens to pods or volumes, so that a request with one is
-# refused, unless the allowlist covers its value. `*` is every field.
+# The fields that cannot be ignored, because they would change what happens to pods or volumes. A
+# request that sets one is refused, unless the allowlist covers its value. `*` is every field.
 refused:
   PodSpec: >-
     ephemeralContainers overhead priority priorityClassName readinessGates resourceClaims resources
@@ -182,7 +183,8 @@ refused:
   SandboxWarmPoolSpec: '*'
   SandboxClaimSpec: '*'
 
-# The annotations under kubernetes.io that are acted on, or only inform. Each may be a prefix.
+# The annotations under kubernetes.io that the playground acts on, or that are only informational.
+# Each entry is matched as a prefix.
 annotations:
   - batch.kubernetes.io/cronjob-scheduled-timestamp
   - controller.kubernetes.io/pod-deletion-cost

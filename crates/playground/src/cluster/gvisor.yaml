@@ -1,4 +1,4 @@
-# What a cluster with gVisor nodes has in addition, as on GKE with Filestore agent volumes.
+# The additional objects of a cluster with gVisor nodes, as on GKE with Filestore agent volumes.
 apiVersion: node.k8s.io/v1
 kind: RuntimeClass
 metadata: {name: gvisor}

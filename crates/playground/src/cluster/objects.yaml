@@ -1,4 +1,4 @@
-# What every cluster has at its start, apart from its StorageClasses and namespaces.
+# The objects that every cluster starts with, apart from its StorageClasses and namespaces.
 apiVersion: v1
 kind: Service
 metadata:

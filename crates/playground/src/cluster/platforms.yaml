@@ -2,8 +2,8 @@
 # crates/manifests/src/drivers.rs.
 # Source: the manifests and the documentation of each project.
 
-# The classes that come with a platform, without their parameters. One without a kind is a
-# StorageClass. Those that its users write themselves, such as gp3, do not belong here.
+# The classes that come with a platform, without their parameters. A manifest without a kind is a
+# StorageClass. Classes that users write themselves, such as gp3, do not belong here.
 classes:
   - platform: minikube
     names: [standard]
@@ -66,7 +66,7 @@ classes:
     names: [oci-bv]
     manifest: {provisioner: blockvolume.csi.oraclecloud.com, volumeBindingMode: *late, allowVolumeExpansion: true}
 
-# The label that a driver gives each node, and the label whose value it has.
+# For each driver, the label that it adds to every node, and the label whose value it copies.
 nodeLabels:
   ebs.csi.aws.com: &ebs [topology.ebs.csi.aws.com/zone, &zone topology.kubernetes.io/zone]
   kubernetes.io/aws-ebs: *ebs
@@ -106,14 +106,15 @@ attachLimits:
 # A regular expression for the provisioners whose disks come in whole GiB, or in larger steps.
 roundsUp: \bebs\b|gce-pd|gke|azure|cinder|hetzner|alibaba|digitalocean|linode|oracle
 
-# Likewise for those whose volumes are SMB shares by default.
+# A regular expression for the provisioners whose volumes are SMB shares by default.
 usesSmb: file\.csi\.azure|azure-file|smb\.csi
 
-# Likewise for those that fail unless the scheduler has selected a node.
+# A regular expression for the provisioners that fail unless the scheduler has selected a node.
 needsNode: local-path|^openebs\.io/local$
 
 # The volume source that a provisioner gives its PVs instead of `csi`. The first regular expression
-# that matches its name applies. The variables are in platforms.rs.
+# that matches the provisioner's name applies. Variables such as `$claim` are defined in
+# platforms.rs.
 sources:
   - - ^microk8s.io/hostpath$
     - hostPath: {path: /var/snap/microk8s/common/default-storage/$namespace-$claim-$name, type: DirectoryOrCreate}

@@ -2,7 +2,8 @@
 # described field by field. The functions are in functions.rs, and functions/layout.rs has the rules
 # that keep these readable: `|` separates the columns, and a line that starts with a control action,
 # `include` or `fields` prints only what that action does.
-# Source: kubectl v1.34 `pkg/describe`. dev/lab/tests/cluster_playground compares each kind with it.
+# Source: kubectl v1.34 `pkg/describe`. dev/lab/tests/cluster_playground compares the output for
+# each kind with kubectl's.
 
 # Parts of all kinds
 
@@ -209,7 +210,7 @@ state: |-
 
 # Storage
 
-# That of a PV, or of a volume of a pod.
+# The volume source of a PV, or of a volume of a pod.
 source: |
   {{with .awsElasticBlockStore}}
   Type:|AWSElasticBlockStore (a Persistent Disk resource in AWS)
@@ -304,7 +305,7 @@ source: |
   Optional:|{{or .optional false}}
   {{end}}
 
-# A PVC, or the template of one, which has no UID.
+# A PVC or a PVC template. A template is recognized by its missing UID.
 claim: |
   StorageClass:|{{className .}}
   {{if .metadata.uid}}Status:|{{include "status" .}}{{end}}

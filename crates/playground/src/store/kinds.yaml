@@ -6,11 +6,12 @@
 # names     the plural, and then the short names
 # isCustom  whether it is a custom resource, which takes no strategic merge patch
 # needsGvisor  whether only a cluster with gVisor nodes has it
-# verbs     the requests that are simulated apart from reading, unless all are
+# verbs     which of create, update and delete are simulated. The default is all three
 # podSpec   where the object has the spec of a pod
-# updates   what a change at or below a field does. The longest match wins, and without one the
-#           change is allowed
-# columns   `HEADER=template`, where a template without braces is one action. The default is AGE
+# updates   what a change at or below a field does. The longest matching field wins. If none
+#           matches, the change is allowed
+# columns   `HEADER=template`, where a template without braces is one template action, as if it
+#           were in `{{ }}`. The default is a single AGE column
 # wide      the additional columns of `-o wide`
 #
 # The templates are Go templates, with the functions of ../kubectl/functions.rs.

@@ -5,7 +5,7 @@ def localtime: gmtime;
 def strflocaltime($format): strftime($format);
 def strptime($format): _strptime($format) | fromdate | gmtime;
 
-# These differ from jq 1.7 in jaq. An alias such as `_tojson` keeps the original within reach.
+# jaq's versions of these differ from jq 1.7. An alias such as `_tojson` keeps jaq's callable.
 def _tojson: tojson;
 def tojson: _normalize | _tojson;
 def tostring: "\(_normalize)";
