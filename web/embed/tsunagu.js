@@ -97,7 +97,7 @@ const viewportObserver = new IntersectionObserver(
 );
 
 /** Scrolls to the element that the permalink in the URL is for. A frame leaves that to its host. */
-function showLinked() {
+function scrollToLinkedDemo() {
   const [, figure, challenge] = location.hash.match(/^#v\d+\.([\w-]+)\.([\w-]*)/) ?? [];
   const demos = [...document.querySelectorAll('tsunagu-demo:not([state])')].filter(
     demo => (demo.getAttribute('lesson') ?? 'volumes') === figure,
@@ -105,7 +105,7 @@ function showLinked() {
   const demo = demos.find(demo => challengeOf(demo) === challenge) ?? demos[0];
   if (window === top) demo?.scrollIntoView();
 }
-addEventListener('hashchange', showLinked);
+addEventListener('hashchange', scrollToLinkedDemo);
 
 class TsunaguDemo extends HTMLElement {
   static observedAttributes = ['lesson', 'lang', 'state', 'controls', 'challenge', 'scenario'];
@@ -136,7 +136,7 @@ class TsunaguDemo extends HTMLElement {
     else this.#reset();
     viewportObserver.observe(this);
     // This waits for the host's router, and keeps a position that the reader or the browser has set.
-    if (figureOf(this.#link)) requestAnimationFrame(() => scrollY === 0 && showLinked());
+    if (figureOf(this.#link)) requestAnimationFrame(() => scrollY === 0 && scrollToLinkedDemo());
   }
 
   disconnectedCallback() {

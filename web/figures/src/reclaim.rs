@@ -179,7 +179,7 @@ impl State for Reclaim {
         Some(Hint::click(click, text.text(lang)))
     }
 
-    fn new_start(&self, discovery: Discovery, lang: Lang) -> Hint<UserAction> {
+    fn restart_hint(&self, discovery: Discovery, lang: Lang) -> Hint<UserAction> {
         match discovery {
             Discovery::Rescued => Hint::reset_to_try(HintText::ResetToRescue.text(lang)),
             _ => Hint::reset(lang),

@@ -94,15 +94,15 @@ impl State for Session {
     }
 
     fn shows(&self, discovery: Discovery) -> bool {
-        discoveries::is_settled(self.cluster(), discovery)
+        discoveries::is_made_or_skipped(self.cluster(), discovery)
     }
 
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
         discoveries::hint(self, discovery, lang)
     }
 
-    fn new_start(&self, discovery: Discovery, lang: Lang) -> Hint<Click> {
-        discoveries::new_start(self.cluster(), discovery, lang)
+    fn restart_hint(&self, discovery: Discovery, lang: Lang) -> Hint<Click> {
+        discoveries::restart_hint(self.cluster(), discovery, lang)
     }
 
     fn dropped(&self, _pod: &str, node: &str) -> Option<Click> {

@@ -9,7 +9,7 @@ use gloo::events::EventListener;
 use gloo::utils::{document, window};
 use std::cell::RefCell;
 use std::rc::Rc;
-use tsunagu_figures::figure::motion::{is_reduced, matches_media};
+use tsunagu_figures::figure::motion::{matches_media, prefers_reduced_motion};
 use yew::prelude::*;
 
 struct Store {
@@ -130,6 +130,6 @@ impl Browser for ThisBrowser {
     }
 
     fn prefers_reduced_motion(&self) -> bool {
-        is_reduced()
+        prefers_reduced_motion()
     }
 }

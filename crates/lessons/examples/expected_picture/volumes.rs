@@ -31,7 +31,7 @@ fn expect_cluster(expected: &mut Expected, cluster: &Cluster) {
         || volume.is_none_or(|it| it.mount_count() == 0);
     let is_held = |node| {
         cluster
-            .obstacle(node)
+            .attach_rejection(node)
             .is_some_and(|it| it.rule() == Rule::AttachedElsewhere)
     };
     let rejected_node = to_cluster::implied_pod(cluster).map(|pod| pod.node);

@@ -71,7 +71,7 @@ impl Cluster {
     }
 
     /// Returns whether the reader's last action has caused such an event.
-    pub(super) fn has_just(&self, is_match: fn(&Event) -> bool) -> bool {
+    pub(super) fn has_just_emitted(&self, is_match: fn(&Event) -> bool) -> bool {
         self.last_steps()
             .iter()
             .flat_map(Step::events)
@@ -139,7 +139,7 @@ impl Cluster {
 
     /// Returns why the volume cannot be attached to a node, or `None` if it can be or already is.
     #[must_use]
-    pub fn obstacle(&self, node: NodeId) -> Option<Rejection> {
+    pub fn attach_rejection(&self, node: NodeId) -> Option<Rejection> {
         let world = self.history.now();
         world
             .decide(&UserAction::Attach(node).command(self.settings, world))
@@ -166,7 +166,7 @@ impl Cluster {
     /// fault.
     pub(super) fn root_cause(&self, rejection: &Rejection) -> Rule {
         let obstacle = match *rejection {
-            Rejection::NotAttachedToNode { node, .. } => self.obstacle(node),
+            Rejection::NotAttachedToNode { node, .. } => self.attach_rejection(node),
             _ => None,
         };
         let has_its_only_pod = self.settings.mode == AccessMode::ReadWriteOncePod
@@ -251,7 +251,7 @@ impl Cluster {
     fn retry(&mut self, is_new_attempt: bool) {
         let mut index = 0;
         while let Some(pod) = self.waiting.get(index) {
-            let is_tried = is_new_attempt || self.obstacle(pod.node).is_none();
+            let is_tried = is_new_attempt || self.attach_rejection(pod.node).is_none();
             index += usize::from(!(is_tried && self.attach_and_mount(index)));
         }
     }

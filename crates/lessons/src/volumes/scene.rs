@@ -48,7 +48,7 @@ impl Scene {
 
     /// Returns the node that has the button of an action, or `None` if it is below the picture.
     #[must_use]
-    pub fn node_with(self, action: UserAction) -> Option<NodeId> {
+    pub fn button_node(self, action: UserAction) -> Option<NodeId> {
         use UserAction::{Attach, Mount, StartPod, StopPods};
         match action {
             // One button acts on both clusters.

@@ -110,7 +110,7 @@ impl<S: State> Demo<S> {
             .find_map(|goal| Some((goal, self.state.hint(goal, lang)?)));
         ahead.or_else(|| {
             let goal = self.undiscovered().next().filter(|_| self.has_discovered)?;
-            Some((goal, self.state.new_start(goal, lang)))
+            Some((goal, self.state.restart_hint(goal, lang)))
         })
     }
 

@@ -4,7 +4,7 @@ use super::announcement::announcement;
 use super::demo::Demo;
 use super::drag::use_drag;
 use super::feedback::use_feedback_in_view;
-use super::motion::{Cue, Motion, is_reduced};
+use super::motion::{Cue, Motion, prefers_reduced_motion};
 use super::player::Player;
 use super::state::{Action, Context, Playback, State, Tool};
 use super::{FigureEvent, FigureProps, progress, use_change};
@@ -85,7 +85,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             on_playback.clone(),
             Callback::from(move |it| {
                 click.emit(it);
-                if S::IS_LIVE || !is_reduced() {
+                if S::IS_LIVE || !prefers_reduced_motion() {
                     on_playback.emit(Playback::Start);
                 }
             }),

@@ -199,7 +199,7 @@ pub fn matches_media(query: &str) -> bool {
 
 /// Returns whether the reader has asked for less motion.
 #[must_use]
-pub fn is_reduced() -> bool {
+pub fn prefers_reduced_motion() -> bool {
     matches_media("(prefers-reduced-motion: reduce)")
 }
 
@@ -212,7 +212,7 @@ struct Run {
 
 impl Run {
     fn start(layer: Element, props: MotionProps) -> Option<Run> {
-        if is_reduced() {
+        if prefers_reduced_motion() {
             return None;
         }
         let animator = Rc::new(Animator {

@@ -102,7 +102,7 @@ pub(crate) trait State: Clone + 'static {
     fn hint(&self, discovery: Self::Discovery, lang: Lang) -> Option<Hint<Self::Click>>;
 
     /// Returns the new start that brings a discovery within reach again.
-    fn new_start(&self, _discovery: Self::Discovery, lang: Lang) -> Hint<Self::Click> {
+    fn restart_hint(&self, _discovery: Self::Discovery, lang: Lang) -> Hint<Self::Click> {
         Hint::reset(lang)
     }
 

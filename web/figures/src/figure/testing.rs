@@ -46,7 +46,7 @@ pub(crate) fn reachable<S: State, K: Hash + Eq>(
 
 /// Asserts that each hint of a state outlines a control that is drawn, and leads on to its
 /// discovery.
-fn assert_hints_arrive<S: State>(start: &S) {
+fn assert_hints_reach_discoveries<S: State>(start: &S) {
     const MAX_CLICKS: usize = 12;
     let next_click = |state: &S, goal| match state.hint(goal, Lang::En)?.action {
         Action::Click(click) => Some(click),
@@ -72,7 +72,7 @@ fn assert_hints_arrive<S: State>(start: &S) {
 }
 
 /// Asserts that every discovery has a hint in the `opening` state, and that the hints of each
-/// [`reachable`] state [arrive](assert_hints_arrive).
+/// [`reachable`] state [arrive](assert_hints_reach_discoveries).
 pub(crate) fn explore<S: State, K: Hash + Eq>(
     opening: S,
     clicks: &[S::Click],
@@ -82,7 +82,7 @@ pub(crate) fn explore<S: State, K: Hash + Eq>(
         assert!(opening.hint(goal, Lang::En).is_some(), "discovery {index}");
     }
     for state in reachable(opening, clicks, situation) {
-        assert_hints_arrive(&state);
+        assert_hints_reach_discoveries(&state);
     }
 }
 

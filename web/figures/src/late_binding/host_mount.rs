@@ -69,7 +69,7 @@ impl Drawn for HostMount {
         matches!(discovery, Status::FilesWiped | Status::Working)
     }
 
-    fn new_start(goal: Status, lang: Lang) -> Hint<Action> {
+    fn restart_hint(goal: Status, lang: Lang) -> Hint<Action> {
         match goal {
             Status::FilesKept => Hint::reset_to_try(HintText::ResetToSave.text(lang)),
             _ => Hint::reset(lang),

@@ -22,8 +22,8 @@ pub(super) trait Drawn: Scenario + Clone + 'static {
         false
     }
 
-    /// See [`State::new_start`].
-    fn new_start(_discovery: Self::Discovery, lang: Lang) -> Hint<Self::Action> {
+    /// See [`State::restart_hint`].
+    fn restart_hint(_discovery: Self::Discovery, lang: Lang) -> Hint<Self::Action> {
         Hint::reset(lang)
     }
 
@@ -121,8 +121,8 @@ impl<S: Drawn> State for Session<S> {
         self.scenario.shows(discovery)
     }
 
-    fn new_start(&self, discovery: S::Discovery, lang: Lang) -> Hint<S::Action> {
-        S::new_start(discovery, lang)
+    fn restart_hint(&self, discovery: S::Discovery, lang: Lang) -> Hint<S::Action> {
+        S::restart_hint(discovery, lang)
     }
 
     fn motion(&self, _: Option<&Clock>) -> Vec<Cue> {

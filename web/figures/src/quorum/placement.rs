@@ -115,7 +115,7 @@ impl State for Placement {
         })
     }
 
-    fn new_start(&self, _: Discovery, lang: Lang) -> Hint<Click> {
+    fn restart_hint(&self, _: Discovery, lang: Lang) -> Hint<Click> {
         Hint::reset_to_try(HintText::Reset.text(lang))
     }
 

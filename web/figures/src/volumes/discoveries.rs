@@ -34,7 +34,7 @@ pub(super) const fn of(scene: Scene) -> &'static [Discovery] {
 
 /// Returns whether the hints need not lead to a discovery any more. The chapter's three points are sharing, the
 /// second node and the zones. A reader who has got to the last is not sent back for detaching.
-pub(super) fn is_settled(cluster: &Cluster, discovery: Discovery) -> bool {
+pub(super) fn is_made_or_skipped(cluster: &Cluster, discovery: Discovery) -> bool {
     let is_about_detaching = matches!(
         discovery,
         Discovery::StillMounted | Discovery::Forced | Discovery::TwoWriters
@@ -75,7 +75,7 @@ fn shows(cluster: &Cluster, discovery: Discovery) -> bool {
 /// Returns the next click toward a discovery, if that lies ahead.
 pub(super) fn hint(session: &Session, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
     let cluster = session.cluster();
-    if !lies_ahead(cluster, discovery) {
+    if !is_reachable(cluster, discovery) {
         return None;
     }
     if let Some(setting) = missing_setting(cluster, discovery) {
@@ -86,7 +86,7 @@ pub(super) fn hint(session: &Session, discovery: Discovery, lang: Lang) -> Optio
         return Some(choose(setting, text, lang));
     }
     let action = next_action(cluster, discovery);
-    let node = match cluster.scene.node_with(action) {
+    let node = match cluster.scene.button_node(action) {
         Some(NODE_B) => "node-b",
         _ => "node-a",
     };
@@ -125,7 +125,7 @@ fn wording(
 
 /// Returns the new start for a discovery that does not lie ahead. Reset keeps the settings, so if one
 /// of them is in the way, the new start is to change it.
-pub(super) fn new_start(cluster: &Cluster, discovery: Discovery, lang: Lang) -> Hint<Click> {
+pub(super) fn restart_hint(cluster: &Cluster, discovery: Discovery, lang: Lang) -> Hint<Click> {
     let restore = |setting| choose(setting, StepHint::Restore, lang);
     match discovery {
         Discovery::WrongZone => restore(Setting::Binding(VolumeBindingMode::Immediate)),
@@ -142,7 +142,7 @@ fn choose(setting: Setting, text: StepHint, lang: Lang) -> Hint<Click> {
 }
 
 /// Returns whether a discovery can be made without undoing what the reader has done.
-fn lies_ahead(cluster: &Cluster, discovery: Discovery) -> bool {
+fn is_reachable(cluster: &Cluster, discovery: Discovery) -> bool {
     let settings = cluster.settings;
     let is_attached = cluster.is_attached_to(NODE_A) || cluster.is_attached_to(NODE_B);
     let is_about_pods = matches!(discovery, Discovery::Mounted | Discovery::SecondPod);
@@ -156,7 +156,7 @@ fn lies_ahead(cluster: &Cluster, discovery: Discovery) -> bool {
         // This scene cannot start another pod on node-a.
         Discovery::TwoWriters if cluster.scene == Scene::Moving => cluster.may_be_used_on(NODE_A),
         Discovery::Moved => cluster.unconfirmed().is_empty(),
-        _ if has_let_go(cluster) => false,
+        _ if is_tearing_down(cluster) => false,
         Discovery::TwoWriters => {
             forced_from(cluster).is_none_or(|node| !cluster.is_attached_to(node))
         }
@@ -167,7 +167,7 @@ fn lies_ahead(cluster: &Cluster, discovery: Discovery) -> bool {
 
 /// Returns whether the reader's latest move was to take the volume away from its pods or its node. A
 /// force detach under running pods does not count, because what follows it is worth seeing.
-fn has_let_go(cluster: &Cluster) -> bool {
+fn is_tearing_down(cluster: &Cluster) -> bool {
     let moves = cluster.history.events().filter_map(|event| match event {
         Event::Attached { .. } | Event::Mounted { .. } => Some(false),
         Event::Unmounted { .. } | Event::Detached { .. } => Some(true),
@@ -208,7 +208,7 @@ fn next_action(cluster: &Cluster, discovery: Discovery) -> UserAction {
     };
     // `home` is the node that the volume was forced from, or else one that has it or can get it.
     let forced_from = forced_from(cluster);
-    let (home, other) = match (forced_from, cluster.obstacle(NODE_A)) {
+    let (home, other) = match (forced_from, cluster.attach_rejection(NODE_A)) {
         (Some(NODE_A), _) | (None, None) => (NODE_A, NODE_B),
         _ => (NODE_B, NODE_A),
     };

@@ -129,7 +129,7 @@ impl Picture<'_> {
         // What a pod waits for stays in the picture for as long as the pod does.
         let obstacle = waiting_pods(cluster, node)
             .next()
-            .and_then(|_| cluster.obstacle(node));
+            .and_then(|_| cluster.attach_rejection(node));
         let refusal = (cluster.rejection().into_iter().chain(&obstacle))
             .filter_map(|rejection| messages::refusal(cluster, rejection, self.context.lang))
             .find(|refusal| refusal.node == node && cluster.scene != Scene::Zones);
@@ -191,7 +191,7 @@ impl Picture<'_> {
     /// Renders the scene's buttons that belong on a node, or those that belong below the diagram.
     fn buttons(&self, node: Option<NodeId>) -> impl Iterator<Item = Html> {
         let scene = self.session.scene();
-        let is_here = move |action: &&UserAction| scene.node_with(**action) == node;
+        let is_here = move |action: &&UserAction| scene.button_node(**action) == node;
         scene.controls().iter().filter(is_here).map(move |&action| {
             html! {
                 <ActionButton

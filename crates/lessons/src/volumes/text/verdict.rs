@@ -124,8 +124,9 @@ fn explain_state(cluster: &Cluster) -> Explanation {
     if cluster.has_two_writers() {
         return Explanation::new(Tone::Danger, Message::TwoWriters, Message::CorruptedAsDrawn);
     }
-    let has_just_attached = cluster.has_just(|event| matches!(event, Event::Attached { .. }))
-        && !cluster.has_just(|event| matches!(event, Event::Mounted { .. }));
+    let has_just_attached = cluster
+        .has_just_emitted(|event| matches!(event, Event::Attached { .. }))
+        && !cluster.has_just_emitted(|event| matches!(event, Event::Mounted { .. }));
     let explanation = if volume.attachments.is_empty() {
         explain_unattached(cluster, volume)
     } else if volume.mount_count() == 0 || has_just_attached {
@@ -133,7 +134,7 @@ fn explain_state(cluster: &Cluster) -> Explanation {
     } else {
         explain_mounted(cluster, volume)
     };
-    with_news_of_other_pods(cluster, explanation)
+    with_most_urgent_reason(cluster, explanation)
 }
 
 fn explain_missing_volume(cluster: &Cluster) -> Explanation {
@@ -157,8 +158,9 @@ fn explain_unattached(cluster: &Cluster, volume: &Volume) -> Explanation {
             Message::ForceDoesNotWait,
         );
     }
-    let has_just_detached = cluster
-        .has_just(|event| matches!(event, Event::Detached { .. } | Event::ForceDetached { .. }));
+    let has_just_detached = cluster.has_just_emitted(|event| {
+        matches!(event, Event::Detached { .. } | Event::ForceDetached { .. })
+    });
     let (result, reason) = match (has_just_detached, &volume.zone) {
         (true, None) => (Message::Detached, Message::FreeToMove),
         (true, Some(_)) => (Message::Detached, Message::StaysInZone),
@@ -170,7 +172,7 @@ fn explain_unattached(cluster: &Cluster, volume: &Volume) -> Explanation {
 
 fn explain_attached(cluster: &Cluster, volume: &Volume) -> Explanation {
     let has_zone = volume.zone.is_some();
-    if cluster.has_just(|event| matches!(event, Event::Provisioned { .. })) {
+    if cluster.has_just_emitted(|event| matches!(event, Event::Provisioned { .. })) {
         let (result, reason) = if has_zone {
             (Message::ProvisionedInZone, Message::FollowsPod)
         } else {
@@ -178,7 +180,7 @@ fn explain_attached(cluster: &Cluster, volume: &Volume) -> Explanation {
         };
         return Explanation::new(Tone::Success, result, reason);
     }
-    if cluster.has_just(|event| matches!(event, Event::Unmounted { .. })) {
+    if cluster.has_just_emitted(|event| matches!(event, Event::Unmounted { .. })) {
         return Explanation::plain(Message::StillAttached, Message::DetachIsSeparate);
     }
     let reason = if volume.attachments.len() > 1 {
@@ -214,14 +216,14 @@ fn explain_mounted(cluster: &Cluster, volume: &Volume) -> Explanation {
 
 /// Replaces the reason if there is more pressing news: damage, a pod that may cause some, or a pod
 /// that waits. Only damage displaces the point of the chapter, that "once" counts nodes.
-fn with_news_of_other_pods(cluster: &Cluster, explanation: Explanation) -> Explanation {
+fn with_most_urgent_reason(cluster: &Cluster, explanation: Explanation) -> Explanation {
     let Explanation { tone, result, .. } = explanation;
     let may_collide =
         !cluster.unconfirmed().is_empty() && !cluster.settings.mode.is_multi_attach_allowed();
     let obstacle = cluster
         .waiting
         .first()
-        .map(|pod| cluster.obstacle(pod.node));
+        .map(|pod| cluster.attach_rejection(pod.node));
     match (result, obstacle) {
         _ if cluster.is_damaged() => {
             Explanation::new(Tone::Danger, result, Message::StaysCorrupted)
@@ -254,17 +256,19 @@ fn explain_binding_mode(cluster: &Cluster) -> Explanation {
 fn has_just_moved(cluster: &Cluster) -> bool {
     cluster.scene == Scene::Moving
         && cluster.has_moved_safely()
-        && cluster.has_just(|event| matches!(event, Event::Attached { .. }))
+        && cluster.has_just_emitted(|event| matches!(event, Event::Attached { .. }))
 }
 
 /// Returns whether a pod has started because the reader stopped the pods that held the volume.
 fn has_started_by_itself(cluster: &Cluster) -> bool {
-    has_stopped_pods(cluster) && cluster.has_just(|event| matches!(event, Event::Mounted { .. }))
+    has_stopped_pods(cluster)
+        && cluster.has_just_emitted(|event| matches!(event, Event::Mounted { .. }))
 }
 
 /// Returns whether the pods that the reader has just stopped had never mounted the volume.
 fn has_stopped_only_waiting_pods(cluster: &Cluster) -> bool {
-    has_stopped_pods(cluster) && !cluster.has_just(|event| matches!(event, Event::Unmounted { .. }))
+    has_stopped_pods(cluster)
+        && !cluster.has_just_emitted(|event| matches!(event, Event::Unmounted { .. }))
 }
 
 const fn has_stopped_pods(cluster: &Cluster) -> bool {
