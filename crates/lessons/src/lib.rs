@@ -1,8 +1,8 @@
 //! The setup, actions and text of each figure, built on the simulators in [`tsunagu_model`].
 //!
 //! Each module is named after a lesson. It defines the starting state, the actions that a reader
-//! can take, and how both are stored in a [`permalink`]. Its `text` module has the messages in
-//! both languages, and `web/figures` renders it.
+//! can take, and how both are stored in a [`permalink`]. Its `text` module has the messages in both
+//! languages, and `web/figures` renders the lesson.
 //!
 //! ```
 //! use tsunagu_i18n::Lang;

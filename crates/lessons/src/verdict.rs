@@ -15,7 +15,7 @@ pub struct Verdict {
 }
 
 impl Verdict {
-    /// Returns a verdict whose sentence needs no reason.
+    /// Returns a verdict with a summary and no reason.
     #[must_use]
     pub fn new(tone: Tone, summary: impl Into<String>) -> Verdict {
         Verdict {

@@ -1,4 +1,7 @@
 //! The `volumes` lesson: provision, attach and mount a volume by hand.
+//!
+//! "The chapter's demo" is [`Scene::Full`], which reproduces the demo in the book chapter "CSI and
+//! volumes" (see the README). The other scenes are small figures that lead up to it.
 
 mod cluster;
 mod demo;

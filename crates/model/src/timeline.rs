@@ -35,8 +35,9 @@ impl<M: Model> Step<M> {
     }
 }
 
-/// A source of a timeline's initial state: the state itself, or anything that can rebuild it.
-/// A figure keeps the latter, so that it can still read its own settings.
+/// A source of a timeline's initial state: the state itself, or anything that can rebuild it. A
+/// figure stores the inputs that rebuild the state, so that it can still read its settings from
+/// them.
 pub trait Start<M> {
     /// Returns the state before the first step.
     fn initial_state(&self) -> M;

@@ -4,6 +4,13 @@
 //! A PVC requests storage, and a PV provides it. Three operations connect them to a process, each
 //! with its own scope: a volume is provisioned once, attached per *node* and mounted per *pod*.
 //!
+//! A PVC with an unknown StorageClass is rejected, as in the chapter. A real cluster accepts it and
+//! leaves it Pending.
+//!
+//! After a force detach, each pod that had the volume mounted is *unconfirmed*: it may still be
+//! writing. This state never expires, because nothing shows whether the pod has stopped. It ends
+//! only with a mount or an unmount for that pod, or when the volume is deleted.
+//!
 //! ```
 //! use tsunagu_model::Model;
 //! use tsunagu_model::names::{Name, Zone};

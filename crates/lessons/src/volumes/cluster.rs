@@ -11,7 +11,7 @@ use tsunagu_model::{Model, Step};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Change {
     Action(UserAction),
-    /// An action that has left the cluster as it was.
+    /// An action that did not change the cluster.
     Nothing,
     Setting(Setting),
 }
@@ -27,12 +27,12 @@ pub struct Cluster {
     pub history: History,
     /// The pods that exist but do not mount the volume yet, oldest first. [`Scene::Full`] has none.
     pub waiting: Vec<PodRef>,
-    /// Each pod that has mounted the volume, oldest first, with one of the
-    /// [`rival_writers`](Volume::rival_writers) of that moment.
+    /// Each pod that has mounted the volume, oldest first. The second name is one of the
+    /// [`rival_writers`](Volume::rival_writers) at the time of the mount, if there were any.
     pub mounts: Vec<(Name, Option<Name>)>,
     /// The number of pods that have been created, so that no name is used twice.
     created: usize,
-    /// What the reader did last. A permalink does not record which setting that was.
+    /// What the reader did last. A permalink does not record which setting was changed last.
     pub(super) last_change: Option<Change>,
     /// The index of the first step of the reader's last action.
     first_new_step: usize,
@@ -70,7 +70,7 @@ impl Cluster {
         &self.history.past()[self.first_new_step..]
     }
 
-    /// Returns whether the reader's last action has caused such an event.
+    /// Returns whether the reader's last action emitted an event that satisfies `is_match`.
     pub(super) fn has_just_emitted(&self, is_match: fn(&Event) -> bool) -> bool {
         self.last_steps()
             .iter()
@@ -105,13 +105,13 @@ impl Cluster {
         attachment.is_some_and(|it| !it.pods.is_empty())
     }
 
-    /// Returns the pods that may have outlived a force detach.
+    /// Returns the unconfirmed pods, which may still be running after a force detach.
     #[must_use]
     pub fn unconfirmed(&self) -> &[PodRef] {
         self.volume().map_or(&[], |volume| &volume.unconfirmed)
     }
 
-    /// Returns whether a pod on this node mounts the volume, or may have outlived a force detach.
+    /// Returns whether a pod on this node mounts the volume, or is unconfirmed.
     #[must_use]
     pub fn may_be_used_on(&self, node: NodeId) -> bool {
         self.is_used_on(node) || self.unconfirmed().iter().any(|pod| pod.node == node)
@@ -131,7 +131,7 @@ impl Cluster {
     }
 
     /// Returns whether two nodes have written to block storage at the same time. Stopping one of
-    /// them does not repair it.
+    /// the writers does not repair the data.
     #[must_use]
     pub fn is_damaged(&self) -> bool {
         self.mounts.iter().any(|(_, rival)| rival.is_some())
@@ -146,8 +146,8 @@ impl Cluster {
             .err()
     }
 
-    /// Returns the node that a rejection concerns: the one that was refused, or else the one whose
-    /// pods are in the way.
+    /// Returns the node that a rejection concerns: the node that could not get the volume, or else
+    /// the node whose pods still have the volume mounted.
     pub(super) fn node_concerned(&self, rejection: &Rejection) -> Option<NodeId> {
         match *rejection {
             Rejection::ZoneMismatch { node, .. }
@@ -161,9 +161,9 @@ impl Cluster {
         }
     }
 
-    /// Returns the rule that a real cluster would report for a pod that meets this rejection. The pod
-    /// needs a node before an attach, and an attach before a mount, so an earlier stage can be at
-    /// fault.
+    /// Returns the rule that a real cluster would report for a pod with this rejection. A pod is
+    /// scheduled before the attach, and the attach comes before the mount, so the cause can be an
+    /// earlier stage than the rejected one.
     pub(super) fn root_cause(&self, rejection: &Rejection) -> Rule {
         let obstacle = match *rejection {
             Rejection::NotAttachedToNode { node, .. } => self.attach_rejection(node),
@@ -246,8 +246,8 @@ impl Cluster {
         self.waiting.push(PodRef { node, pod });
     }
 
-    /// Starts each waiting pod that can start now. A pod that still cannot is recorded as a rejected
-    /// step only if `is_new_attempt`, because the controllers report a failure once.
+    /// Starts each waiting pod that can start now. A pod that still cannot start is recorded as a
+    /// rejected step only if `is_new_attempt`, because the controllers report a failure once.
     fn retry(&mut self, is_new_attempt: bool) {
         let mut index = 0;
         while let Some(pod) = self.waiting.get(index) {

@@ -32,7 +32,7 @@ pub struct Settings {
     pub reclaim: ReclaimPolicy,
 }
 
-/// One option of one of the [`Settings`] that have a control.
+/// A value that the reader can select for one field of [`Settings`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Setting {
     /// See [`Settings::mode`].
@@ -132,7 +132,8 @@ impl Settings {
         self.cluster([Command::CreateClaim(self.claim())].into())
     }
 
-    /// Returns the two nodes and the StorageClass, after these commands.
+    /// Returns an initial state with the two nodes and the StorageClass, in which `commands` have
+    /// been applied.
     pub(super) fn cluster(self, commands: Vec<Command>) -> InitialState {
         let node = |name, zone| Node {
             name: Name::new_unchecked(name),
@@ -158,8 +159,8 @@ impl Settings {
         }
     }
 
-    /// Returns the name of the StorageClass, which is also that of its driver. A block disk cannot
-    /// be ReadWriteMany.
+    /// Returns the name of the StorageClass, which is also the name of its driver. A block disk
+    /// cannot be ReadWriteMany.
     fn class_name(self) -> Name {
         Name::new_unchecked(match self.mode {
             AccessMode::ReadWriteMany => "nfs",
@@ -179,8 +180,8 @@ pub fn latest_claim(world: &World) -> ClaimId {
 }
 
 impl UserAction {
-    /// Returns the command of this action in a cluster that was created with `settings`. For the
-    /// actions on pods, it is the command that concerns their node.
+    /// Returns the command of this action in a cluster that was created with `settings`. For
+    /// `StartPod` and `StopPods`, this is only the attach to, or the detach from, their node.
     pub(super) fn command(self, settings: Settings, world: &World) -> Command {
         let claim = latest_claim(world);
         match self {

@@ -46,7 +46,8 @@ impl Scene {
         Scene::ALL.into_iter().find(|scene| scene.slug() == slug)
     }
 
-    /// Returns the node that has the button of an action, or `None` if it is below the picture.
+    /// Returns the node on which an action's button is drawn, or `None` if the button is below the
+    /// picture.
     #[must_use]
     pub fn button_node(self, action: UserAction) -> Option<NodeId> {
         use UserAction::{Attach, Mount, StartPod, StopPods};

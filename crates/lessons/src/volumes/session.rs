@@ -60,7 +60,7 @@ impl Session {
         }
     }
 
-    /// Changes a setting, and starts afresh with a new PVC, as the chapter's demo does. In Kubernetes
+    /// Changes a setting, and restarts with a new PVC, as the chapter's demo does. In Kubernetes
     /// too, a volume keeps the access mode and the zone that it was provisioned with.
     pub fn choose(&mut self, setting: Setting) {
         *self = Session::replay(self.scene(), self.cluster().settings.with(setting), []);

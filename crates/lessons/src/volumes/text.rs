@@ -1,7 +1,8 @@
-//! What the figures of the `volumes` lesson say.
+//! The text of the figures of the `volumes` lesson.
 //!
-//! [`verdict()`] chooses the two sentences below a picture from the table in `messages`, and `names`
-//! fills them in. The chapter's demo takes its Japanese from `chapter`.
+//! [`verdict()`] chooses the two sentences below a picture from the table in `messages`, and
+//! `names` fills in their placeholders. The chapter's demo takes its Japanese text from the
+//! `chapter` module.
 
 mod chapter;
 mod hint;

@@ -1,8 +1,8 @@
 //! Converts a state of a `volumes` figure into a full cluster, in which controllers perform the
 //! figure's manual steps.
 //!
-//! The cluster has the same PVC, PV, attachments and pods, including those that wait. It has no
-//! unconfirmed pods: those are the ones that Kubernetes no longer knows about.
+//! The cluster has the same PVC, PV, attachments and pods, including the waiting pods. It has no
+//! unconfirmed pods, because Kubernetes no longer knows about them.
 
 use super::{Cluster, NODE_A, Scene, latest_claim};
 use alloc::vec::Vec;
@@ -56,7 +56,7 @@ pub fn convert(figure: &Cluster) -> (World, Vec<Event>) {
 }
 
 /// Returns the pod that a rejected attach or mount was meant for. The chapter's demo does not draw
-/// it, but a cluster takes these steps only for a pod.
+/// this pod, but a cluster attaches and mounts a volume only for a pod.
 #[must_use]
 pub fn implied_pod(figure: &Cluster) -> Option<PodRef> {
     let step = figure
@@ -145,9 +145,9 @@ impl ClusterBuilder<'_> {
         self.apply(&Command::Settle(SETTLE_TIME));
     }
 
-    /// Starts the volume's pods. A cluster attaches a volume only for a pod, so on a node without
-    /// one, this runs a temporary pod and stops the clock between its removal and the detach. A pod
-    /// that waits there makes that unnecessary.
+    /// Starts the volume's pods. A cluster attaches a volume only for a pod. To reproduce an
+    /// attachment without pods, this runs a temporary pod on the node, and stops the clock between
+    /// the pod's removal and the detach. A node with a waiting pod needs no temporary pod.
     fn add_attachments(&mut self, volume: &Volume) {
         let mut temporary = Vec::new();
         for attachment in &volume.attachments {
@@ -179,8 +179,8 @@ impl ClusterBuilder<'_> {
         }
     }
 
-    /// Creates a pod that uses the PVC. It is pinned to its node, unless that is the only one with
-    /// room.
+    /// Creates a pod that uses the PVC. A node selector pins it to its node, except in
+    /// [`Scene::Zones`], where no other node has room.
     fn add_pod(&mut self, node: NodeId, name: Name) -> Option<PodId> {
         let node = self.figure.history.now().node(node)?.name.as_str();
         let pin = (self.figure.scene != Scene::Zones).then(|| Label::new(HOSTNAME, node));

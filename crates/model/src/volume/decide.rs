@@ -343,7 +343,7 @@ impl World {
     }
 
     /// Returns the PVC's volume and the attachments that a detach from `node` affects. A deleted
-    /// PVC still refers to its volume while that is attached.
+    /// PVC still refers to its volume while the volume is attached.
     fn attachments_to_detach(
         &self,
         id: ClaimId,
@@ -376,7 +376,7 @@ impl World {
             .filter(|&volume| !self.volume_at(volume).attachments.is_empty())
     }
 
-    /// Returns the volume that a deleted PVC left behind, unless that has been deleted too.
+    /// Returns the volume that a deleted PVC left behind, unless the volume has been deleted too.
     fn leftover_volume(&self, id: ClaimId) -> Option<VolumeId> {
         let ClaimPhase::Deleted { leftover_volume } = self.claim(id)?.phase else {
             return None;

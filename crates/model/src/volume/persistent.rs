@@ -123,9 +123,9 @@ impl Volume {
             .any(|attachment| self.conflicting_pods(attachment.node).next().is_some())
     }
 
-    /// Returns the unconfirmed pods that may be writing to block storage while another node does,
-    /// which corrupts it. Pods on one node share its kernel, and a file server orders the writes of
-    /// its clients, so neither corrupts a file.
+    /// Returns the unconfirmed pods that may be writing to block storage at the same time as a pod
+    /// on another node, which corrupts the data. Two writers do not corrupt it on the same node,
+    /// where they share a kernel, or on a file server, which orders the writes of its clients.
     pub fn rival_writers(&self) -> impl Iterator<Item = &PodRef> {
         self.unconfirmed.iter().filter(|pod| {
             let mut others = self.attachments.iter().filter(|it| it.node != pod.node);

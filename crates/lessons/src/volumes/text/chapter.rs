@@ -1,18 +1,19 @@
-//! The everyday Japanese words of the chapter, which its demo has on its buttons.
+//! The Japanese text of the chapter's demo, which uses the chapter's everyday words instead of the
+//! standard Kubernetes terms.
 
 use super::messages::Message;
 use crate::volumes::Scene;
 use tsunagu_i18n::Lang;
 
-/// Returns the template of a message in the words of a scene: the chapter's in its Japanese demo,
-/// and otherwise the standard terms.
+/// Returns the template of a message in a scene. The chapter's demo in Japanese uses the chapter's
+/// words. All other scenes, and English, use the standard terms.
 pub(super) fn wording(message: Message, scene: Scene, lang: Lang) -> &'static str {
     japanese(message)
         .filter(|_| (scene, lang) == (Scene::Full, Lang::Ja))
         .unwrap_or(message.text(lang))
 }
 
-/// Returns the chapter's Japanese for a message that the small figures give in standard terms.
+/// Returns the chapter's Japanese wording of a message, or `None` if all scenes use the same text.
 const fn japanese(message: Message) -> Option<&'static str> {
     Some(match message {
         Message::ButtonAttach => "繋ぐ",

@@ -1,10 +1,12 @@
-//! The hints of the `volumes` lesson. Those of the chapter's demo use its Japanese words.
+//! The hints of the `volumes` lesson. The hints of the chapter's demo use the chapter's Japanese
+//! words.
 
 use tsunagu_i18n::texts;
 
 texts! {
-    /// Something to discover, with the hint for the click that shows it. `{control}` is the label
-    /// of that control, and `{node}` the node that it is on.
+    /// A behavior that the reader can discover. Its text is the hint for the click that
+    /// demonstrates the behavior. `{control}` is the label of the control to click, and `{node}` is
+    /// the node on which the control is drawn.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Discovery {
         Provisioned:
@@ -50,7 +52,7 @@ texts! {
 }
 
 texts! {
-    /// The hint for a click on the way to a [`Discovery`], with the same placeholders.
+    /// The hint for a click that prepares a [`Discovery`], with the same placeholders.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum StepHint {
         CreateClaim:

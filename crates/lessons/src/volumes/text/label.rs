@@ -44,7 +44,8 @@ pub fn button(scene: Scene, action: UserAction, lang: Lang) -> &'static str {
     let message = match action {
         UserAction::Attach(_) => Message::ButtonAttach,
         UserAction::Mount(_) => Message::ButtonMount,
-        // The chapter's demo has no button that starts a pod, so none speaks of stopping one.
+        // The chapter's demo has no button that starts a pod, so this label does not mention
+        // stopping pods.
         UserAction::UnmountAll if scene == Scene::Full => Message::ButtonUnmountAll,
         UserAction::UnmountAll => Message::ButtonStopAndUnmount,
         UserAction::Detach => Message::ButtonDetach,

@@ -1,11 +1,12 @@
-//! The messages about a cluster. `names` describes their placeholders.
+//! The messages about a cluster. The `names` module lists their placeholders.
 
 use tsunagu_i18n::texts;
 
 texts! {
     /// One sentence, or a few words on a button or in the picture.
     ///
-    /// The Japanese has the standard terms, except in a message that only the chapter's demo shows.
+    /// The Japanese text uses the standard terms, except in a message that only the chapter's demo
+    /// shows.
     pub(super) enum Message {
         // The PVC.
         NoClaim: "PVC はまだない。", "There is no PVC yet.";

@@ -7,7 +7,7 @@
 //! | `nodes` | The nodes that the volume is attached to |
 //! | `node` | The node that a rejection concerns |
 //! | `pods`, `pod_nodes` | The pods that mount the volume, and their nodes |
-//! | `old_pods`, `old_nodes` | The pods that may have outlived a force detach, and their nodes |
+//! | `old_pods`, `old_nodes` | The pods that may still be running after a force detach, and their nodes |
 //! | `waiting` | The oldest pod that waits for the volume |
 
 use super::chapter::wording;
@@ -20,8 +20,8 @@ use tsunagu_i18n::template::{fill, list};
 use tsunagu_model::names::{NodeId, Zone};
 use tsunagu_model::volume::{PodRef, Volume};
 
-/// Returns a message about a cluster, in the words of its scene. `node` is the node that a
-/// rejection concerns.
+/// Returns a message about a cluster, in the wording of the cluster's scene. `node` is the node
+/// that a rejection concerns.
 pub(super) fn render(
     message: Message,
     cluster: &Cluster,
@@ -74,7 +74,8 @@ fn mounted_pods(volume: &Volume) -> Vec<PodRef> {
     pods
 }
 
-/// Returns the unconfirmed pods. If some of them collide with a pod on another node, only those.
+/// Returns the unconfirmed pods. If some may be writing at the same time as a pod on another node,
+/// returns only those pods.
 fn old_pods(volume: &Volume) -> Vec<PodRef> {
     let rivals: Vec<PodRef> = volume.rival_writers().cloned().collect();
     if rivals.is_empty() {

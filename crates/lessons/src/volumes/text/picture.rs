@@ -1,4 +1,4 @@
-//! The few words that stand in the picture itself.
+//! The short labels that are drawn inside the picture.
 
 use super::chapter::wording;
 use super::messages::Message;
@@ -16,7 +16,8 @@ pub struct Refusal {
     pub node: NodeId,
     /// The reason in a few words.
     pub text: String,
-    /// Whether an attach is what fails. Otherwise the scheduler or the kubelet refuses.
+    /// Whether the attach fails, with a Multi-Attach error. Otherwise what fails is scheduling, a
+    /// mount or a detach.
     pub is_attach: bool,
 }
 
@@ -39,7 +40,7 @@ pub fn refusal(cluster: &Cluster, rejection: &Rejection, lang: Lang) -> Option<R
     })
 }
 
-/// Returns the volume of the chapter's demo, and where it is attached.
+/// Returns the text of the badge in the chapter's demo: the PV's name, and where it is attached.
 #[must_use]
 pub fn badge(cluster: &Cluster, lang: Lang) -> String {
     let message = match cluster.volume().map(|volume| volume.attachments.len()) {

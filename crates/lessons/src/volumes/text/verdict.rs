@@ -9,7 +9,7 @@ use crate::volumes::{Cluster, NODE_B, Scene, Setting, UserAction};
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_model::volume::{AccessMode, Event, Rejection, Rule, Volume, VolumeBindingMode};
 
-/// A verdict before it is put into words.
+/// The messages of a verdict, before a language is chosen and their placeholders are filled.
 struct Explanation {
     tone: Tone,
     result: Message,
@@ -38,7 +38,8 @@ impl Explanation {
     }
 }
 
-/// Returns the verdict on what the reader did last in a cluster or, at first, on its state.
+/// Returns the verdict on what the reader did last in a cluster. Before the first click, the
+/// verdict describes the initial state.
 #[must_use]
 pub fn verdict(cluster: &Cluster, lang: Lang) -> Verdict {
     let rejection = cluster.rejection();
@@ -66,8 +67,8 @@ pub fn verdict(cluster: &Cluster, lang: Lang) -> Verdict {
     }
 }
 
-/// Says what an option does. Zones and the binding mode are explained together, because their
-/// effect is.
+/// Returns the message that explains an option. Zones and the binding mode are explained together,
+/// because the effect of each depends on the other.
 const fn meaning_of_setting(cluster: &Cluster, setting: Setting) -> Message {
     use VolumeBindingMode::{Immediate, WaitForFirstConsumer};
     match (setting, cluster.settings.binding, cluster.settings.zones) {
@@ -214,8 +215,9 @@ fn explain_mounted(cluster: &Cluster, volume: &Volume) -> Explanation {
     Explanation::new(Tone::Success, result, reason)
 }
 
-/// Replaces the reason if there is more pressing news: damage, a pod that may cause some, or a pod
-/// that waits. Only damage displaces the point of the chapter, that "once" counts nodes.
+/// Replaces the reason if there is something more urgent to report: a corrupted file, an
+/// unconfirmed pod that may corrupt it, or a waiting pod. The chapter's main point, that "once"
+/// counts nodes, is replaced only by a corrupted file.
 fn with_most_urgent_reason(cluster: &Cluster, explanation: Explanation) -> Explanation {
     let Explanation { tone, result, .. } = explanation;
     let may_collide =
