@@ -1,4 +1,4 @@
-//! The text for screen readers that says what a picture shows only by a position, a line or an icon.
+//! Screen reader text for facts that a picture shows only by a position, a line or an icon.
 
 use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, texts};
@@ -6,7 +6,7 @@ use tsunagu_ui::visually_hidden;
 use yew::prelude::*;
 
 texts! {
-    /// A phrase about the object that it is rendered with.
+    /// A phrase that describes the object next to which it is rendered.
     pub(crate) enum Description {
         Attached: "{name} に接続中", "attached to {name}";
         NotAttached: "{name} には未接続", "not attached to {name}";
@@ -22,7 +22,7 @@ texts! {
 }
 
 impl Description {
-    /// Renders the phrase for screen readers only. `name` is what it relates the object to.
+    /// Renders the phrase for screen readers only. `name` fills its `{name}` placeholder.
     pub(crate) fn render(self, name: &str, lang: Lang) -> Html {
         visually_hidden(&fill(self.text(lang), &[("name", name)]))
     }

@@ -5,6 +5,10 @@
 //!
 //! A permalink *code* consists of the slug of a figure and a *body*, which encodes the state of
 //! that figure.
+//!
+//! A figure's *opening* state is its state before the first click, and its *host* is the page or
+//! element that displays it. Below the picture is the *feedback*: a *verdict* on the last click,
+//! and either a *hint* for the next click or the *takeaway* that sums up the figure.
 
 mod announcement;
 pub(crate) mod clock;
@@ -110,7 +114,8 @@ pub struct FigureProps {
     /// The permalink body to start from. An empty string gives the initial state.
     #[prop_or_default]
     pub state: AttrValue,
-    /// Whether to show the undo, redo and permalink controls. A small figure never does.
+    /// Whether to show the undo, redo and permalink controls. A small figure, which teaches a
+    /// single idea, never shows them.
     #[prop_or(true)]
     pub full: bool,
     /// Whether the reader's discoveries survive a reload.
@@ -119,7 +124,8 @@ pub struct FigureProps {
     /// Called for each event.
     #[prop_or_default]
     pub on_event: Callback<FigureEvent>,
-    /// Called with the permalink code of what is drawn, which also changes with the clock.
+    /// Called with the permalink code of the displayed state whenever it changes, including during
+    /// playback.
     #[prop_or_default]
     pub on_show: Callback<AttrValue>,
 }

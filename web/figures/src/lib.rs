@@ -1,7 +1,7 @@
 //! The interactive figures of the lessons.
 //!
 //! A [`figure`] is a Yew component built from the shared components of `tsunagu-ui`. Each lesson
-//! has a module with its figures, and with the tables of its article that a simulator computes.
+//! has a module with its figures, and with any tables in its article that a simulator computes.
 
 mod description;
 pub mod figure;
@@ -108,7 +108,7 @@ pub const SANDBOX_QUORUM: Bundle = Bundle {
 /// All bundles. Each figure is in exactly one.
 pub const BUNDLES: [Bundle; 4] = [CHAPTER, CLUSTER, OUTAGE, SANDBOX_QUORUM];
 
-/// Returns the figures of all bundles. A module that calls this contains them all.
+/// Returns the figures of all bundles. Calling this links every figure into the WebAssembly module.
 pub fn all() -> impl Iterator<Item = &'static Figure> {
     BUNDLES.iter().flat_map(|bundle| bundle.figures)
 }

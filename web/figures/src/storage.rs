@@ -1,5 +1,5 @@
-//! What the figures with a volume and its nodes share: the file on the volume, the line to a node,
-//! and the motion along it.
+//! The shared parts of the figures that draw a volume and its nodes: the file on the volume, the
+//! line to a node, and the motion along it.
 
 use crate::description::Description;
 use crate::figure::clock::{BEAT, Clock};
@@ -8,11 +8,11 @@ use tsunagu_i18n::{Lang, texts};
 use tsunagu_ui::components::{File, Icon, Shape, Writer};
 use yew::prelude::*;
 
-/// The color and the name of whoever signs a line.
+/// The color and the name of a line's writer.
 type Author = (Writer, String);
 
 texts! {
-    /// The orders that the pods take turns to write.
+    /// The sample data that the pods write: food orders, one per line.
     enum Order {
         Tea: "お茶 2", "2 tea";
         Rice: "ご飯 1", "1 rice";
@@ -30,7 +30,7 @@ pub(crate) fn order(index: usize, lang: Lang) -> &'static str {
 /// The file that the pods of the lessons append their orders to.
 #[derive(Debug, Default)]
 pub(crate) struct Orders {
-    /// The author of each order, and whoever wrote over it at the same time.
+    /// The author of each order, and the author of a concurrent write that corrupted it, if any.
     writes: Vec<(Author, Option<Author>)>,
 }
 
@@ -42,12 +42,12 @@ impl Orders {
         orders
     }
 
-    /// Adds a line that is signed with `name`.
+    /// Adds a line that starts with the writer's `name`.
     pub(crate) fn write(&mut self, writer: Writer, name: &str) {
         self.writes.push(((writer, name.into()), None));
     }
 
-    /// Adds the lines of two pods that do not know of each other.
+    /// Adds two concurrent writes, which garble each other.
     pub(crate) fn collide(&mut self, authors: [(Writer, &str); 2]) {
         let [first, second] = authors.map(|(writer, name)| (writer, name.into()));
         self.writes.push((first, Some(second)));
@@ -162,7 +162,8 @@ impl Line {
     }
 }
 
-/// Builds the cues for one diagram. Each step starts when the one before it has arrived.
+/// Builds the cues for one diagram. Each step starts when the token of the previous step has
+/// arrived.
 pub(crate) struct Script {
     /// The selector of the diagram.
     scope: String,
@@ -182,9 +183,10 @@ impl Script {
         }
     }
 
-    /// Starts with the current event of a clock, in a diagram with two nodes. `attached`
-    /// says which of them had the volume before it, and which have it now. Until the next event, the
-    /// data of each writer reaches the disk at the end of every beat.
+    /// Creates the script for a clock's current event, in a diagram with two nodes. `attached` is
+    /// `[before, after]` the event, and each says whether the volume is attached to the left and
+    /// the right node. Until the next event, the data of each writer reaches the disk at the end of
+    /// every [`BEAT`].
     pub(crate) fn playback(
         scope: String,
         clock: &Clock,
@@ -217,7 +219,7 @@ impl Script {
         self.appear(".file-disk");
     }
 
-    /// An attach travels to a node, and connects.
+    /// An attach request travels to a node. The line then appears, and the node is highlighted.
     pub(crate) fn attach(&mut self, node: Column) {
         self.travel(&self.route(node, None), Token::Request, Direction::Forward);
         self.appear(&format!(".attachment.{} .line", node.class()));
@@ -225,18 +227,18 @@ impl Script {
         self.change(&format!(".node.{}", node.class()), unlit);
     }
 
-    /// An operation travels to a node, and bounces off its reason.
+    /// A rejected request travels to a node and bounces back, and the reason appears.
     pub(crate) fn reject(&mut self, node: Column) {
         self.travel(&self.route(node, None), Token::Rejected, Direction::Bounce);
         self.appear(".refusal");
     }
 
-    /// The volume comes back from a node.
+    /// A token travels back from a node to the volume.
     pub(crate) fn detach(&mut self, node: Column) {
         self.travel(&self.route(node, None), Token::Request, Direction::Backward);
     }
 
-    /// A pod has been waiting until now.
+    /// A pod is drawn as waiting until this point, and then as running.
     pub(crate) fn start(&mut self, pod: &str) {
         let waiting = r#""color":"var(--tsunagu-text-muted)","borderStyle":"dashed""#;
         self.change(&format!("[data-pod='{pod}']"), waiting);

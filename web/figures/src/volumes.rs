@@ -1,6 +1,6 @@
 //! The `volumes` lesson: one PVC, its volume, and two nodes that compete for it.
 //!
-//! Its figures are one component. A [`Scene`] selects the start and the controls.
+//! All its figures share one component. A [`Scene`] selects the initial state and the controls.
 
 mod discoveries;
 mod motion;
@@ -51,7 +51,7 @@ pub const ZONES: Figure = scene!(Zones);
 pub(crate) enum Click {
     /// Performs an action.
     Do(UserAction),
-    /// Changes a setting, which starts afresh.
+    /// Changes a setting, which restarts the figure with a new PVC.
     Choose(Setting),
 }
 
@@ -113,7 +113,8 @@ impl State for Session {
 
     fn motion(&self, _: Option<&Clock>) -> Vec<Cue> {
         let cues = self.clusters().iter().flat_map(motion::cues).collect();
-        // The verdict is immediate while the file is intact, because it then gives away no loss.
+        // Delay the verdict only if the file is corrupted, so that the animation shows the
+        // corruption first.
         if orders(self.cluster()).is_damaged() {
             with_feedback_last(cues)
         } else {

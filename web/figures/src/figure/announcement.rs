@@ -1,4 +1,4 @@
-//! What a screen reader says in answer to an action.
+//! The text that a screen reader announces after an action.
 
 use super::demo::Demo;
 use super::state::{State, View};
@@ -8,8 +8,8 @@ use tsunagu_ui::Label;
 /// Returns the feedback of a figure as one text: what happened, why, and then the `hint` or the
 /// takeaway.
 ///
-/// On the way to its result, a clock moves on sooner than all that can be spoken. So the events in
-/// between are announced without their reasons.
+/// During playback, events follow each other faster than their full text can be spoken. The events
+/// before the result are therefore announced without their reasons.
 pub(super) fn announcement<S: State>(
     demo: &Demo<S>,
     view: &View,

@@ -1,33 +1,43 @@
-//! The relation between a figure's simulated time and the time that the reader spends watching it.
+//! Maps a figure's simulated time to playback time, which the reader spends watching it.
+//!
+//! A figure with a clock computes the result of a click at once. The clock only plays back the
+//! events that led to the result, so skipping playback under `prefers-reduced-motion` loses
+//! nothing.
+//!
+//! A *live* figure ([`State::IS_LIVE`](super::State::IS_LIVE)) simulates a running system. Each
+//! click carries the time on the clock, and replaces the future that was computed for the previous
+//! click. The timing of a click matters, so the clock of a live figure runs with reduced motion
+//! too.
 
 use std::ops::Range;
 use tsunagu_model::time::Millis;
 
-/// The playback time from one line that a pod writes to its next, in milliseconds.
+/// The playback time between two lines that a pod writes to its file, in milliseconds.
 pub(crate) const BEAT: u32 = 600;
 
 /// The events of a simulation, and how far their playback has come. A *position* is in milliseconds
 /// of playback, and a *time* is simulated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Clock {
-    /// The time and the position of each event, and then of the end.
+    /// The time and the position of each event, followed by the time and the position of the end.
     marks: Vec<(Millis, u32)>,
-    /// The event from which the result of the last click is known.
+    /// The index of the event that reveals the result of the last click.
     result: usize,
     position: u32,
 }
 
 impl Clock {
-    /// Returns a clock that shows each event for long enough to read its sentence, and any wait for
-    /// a few seconds at most. See [`Clock::new`].
+    /// Returns a clock that shows each event for long enough to read its message, and shortens any
+    /// wait to a few seconds of playback. See [`Clock::new`].
     pub(crate) fn compressed(events: &[Millis]) -> Clock {
         Clock::new(events, |wait| {
             BEAT * (4 + (wait.0 / Millis::minutes(2).0).min(4) as u32)
         })
     }
 
-    /// Returns a clock that stands at its end, which is the last event. There must be at least
-    /// one event, in order of time. `length` gives the playback time of a simulated duration.
+    /// Returns a clock that is positioned at its end, which is the last event. `events` holds the
+    /// time of each event in ascending order, and must not be empty. `length` gives the playback
+    /// time of a simulated duration.
     pub(crate) fn new(events: &[Millis], length: fn(Millis) -> u32) -> Clock {
         let (mut marks, mut position) = (vec![(events[0], 0)], 0);
         for pair in events.windows(2) {
@@ -42,13 +52,15 @@ impl Clock {
         }
     }
 
-    /// Makes an event before the last the one that shows the result. See [`Clock::is_settled`].
+    /// Sets the event that reveals the result, which is the last one by default. See
+    /// [`Clock::is_settled`].
     pub(crate) const fn settling_on(mut self, event: usize) -> Clock {
         self.result = event;
         self
     }
 
-    /// Extends a clock that stands at its end by `tail`, which plays for `length` milliseconds.
+    /// Adds `tail` of simulated time after the last event, which plays for `length` milliseconds.
+    /// The clock must be positioned at its end.
     pub(crate) fn with_tail(mut self, tail: Millis, length: u32) -> Clock {
         let end = self.marks.len() - 1;
         self.position += length;
@@ -56,12 +68,13 @@ impl Clock {
         self
     }
 
-    /// Adds a tail in which pods write so few lines that the earlier ones are still on the disk.
+    /// Adds a tail of three beats in which the pods keep writing. It is short, so that earlier
+    /// lines of the file stay visible on the disk.
     pub(crate) fn with_last_writes(self) -> Clock {
         self.with_tail(Millis::secs(3), 3 * BEAT)
     }
 
-    /// Returns the clock at rest on an event. On the last one, it stands at its end.
+    /// Positions the clock at an event. For the last event, the clock stays at its end.
     pub(crate) fn resting_on(mut self, event: usize) -> Clock {
         if event < self.last_event() {
             self.position = self.span(event).start;
@@ -69,7 +82,7 @@ impl Clock {
         self
     }
 
-    /// Returns the clock at rest on the latest event that has happened by `time`.
+    /// Positions the clock at the latest event that has happened by `time`.
     pub(crate) fn resting_at(self, time: Millis) -> Clock {
         let event = self.marks[1..].partition_point(|mark| mark.0 <= time);
         self.resting_on(event)
@@ -121,7 +134,8 @@ impl Clock {
         self.time_at(self.length())
     }
 
-    /// Returns the event at the start of each [`BEAT`] that has passed.
+    /// Returns, for each [`BEAT`] that has passed, the index of the event that was current at its
+    /// start.
     pub(crate) fn past_beats(&self) -> impl Iterator<Item = usize> {
         (0..self.position / BEAT).map(|beat| self.event_at(beat * BEAT))
     }
@@ -151,7 +165,8 @@ impl Clock {
         time + Millis(wait * u64::from(position - start) / length)
     }
 
-    /// Returns the simulated and the played milliseconds after an event. The latter is never 0.
+    /// Returns the simulated time and the playback time from an event to the next, in milliseconds.
+    /// The playback time is never 0.
     fn interval(&self, event: usize) -> (u64, u64) {
         let wait = self.marks[event + 1].0 - self.marks[event].0;
         (wait.0, self.span(event).len().max(1) as u64)

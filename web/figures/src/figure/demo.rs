@@ -1,4 +1,16 @@
-//! The behavior that all figures share: undo, redo, reset, playback and the record of discoveries.
+//! The behavior that all figures share: undo, redo, reset, playback and hints.
+//!
+//! A *discovery* is a behavior that a figure lets the reader find. [`State::discoveries`] lists
+//! them in teaching order. The hint leads to the first remaining discovery that is *reachable*,
+//! which means that the reader can make it without undoing anything.
+//!
+//! A *prelude* is a discovery that only prepares for later ones. The hints skip it once the reader
+//! has made any later discovery.
+//!
+//! If discoveries remain but none is reachable, the hint suggests Reset (see
+//! [`State::restart_hint`]). It does so only right after a step that made a new discovery, or when
+//! the figure opens in a state that shows one. Otherwise there is no hint, so a reader who keeps
+//! exploring is not asked to reset again.
 
 use super::clock::Clock;
 use super::hint::Hint;
@@ -13,11 +25,11 @@ use yew::prelude::*;
 /// The state of a figure, its history as permalink codes, and what the reader has discovered.
 #[derive(Clone)]
 pub(crate) struct Demo<S: State> {
-    /// What is drawn. Playback takes it back in time.
+    /// The state that is drawn. Playback can move it to an earlier event with [`State::seek`].
     pub(crate) state: S,
-    /// The permalink code of the result of the last step, whatever the clock shows.
+    /// The permalink code of the result of the last step, regardless of the playback position.
     pub(crate) code: AttrValue,
-    /// The outcome of that step.
+    /// The [`State::outcome`] of the last step.
     pub(super) outcome: &'static str,
     pub(super) clock: Option<Clock>,
     pub(super) is_playing: bool,
@@ -25,13 +37,15 @@ pub(crate) struct Demo<S: State> {
     pub(super) has_played: bool,
     /// Whether playback has yet to show the result of the last step.
     is_result_pending: bool,
-    /// Whether the last step has made a discovery, or the figure has just opened on one.
+    /// Whether the last step has made a discovery, or the figure has just opened in a state that
+    /// shows one.
     has_discovered: bool,
-    /// Changes whenever the motion must start again.
+    /// A counter that is incremented whenever the animations must restart.
     pub(super) run: usize,
-    /// How often the reader has used a control, other than those of the clock.
+    /// The number of times that the reader has used a control, not counting the playback controls.
     pub(super) actions: usize,
-    /// Why the last action has done nothing, if it was an Undo or a Redo without a step to go to.
+    /// The message to announce if the last action was Undo or Redo, and there was no step to undo
+    /// or redo.
     pub(super) no_effect: Option<Label>,
     /// The last step, if it was a click.
     last_click: Option<S::Click>,
@@ -41,7 +55,8 @@ pub(crate) struct Demo<S: State> {
     past: Vec<AttrValue>,
     /// The undone states. The last one is redone first.
     future: Vec<AttrValue>,
-    /// One bit for each discovery that the reader has made, from the lowest. Undo does not affect it.
+    /// A bit set of the discoveries that the reader has made, with the first discovery in bit 0.
+    /// Undo does not affect it, unless [`State::KEEPS_DISCOVERIES`] is `false`.
     pub(crate) found: u32,
     /// The value of `found` before the last step.
     found_earlier: u32,
@@ -84,7 +99,8 @@ impl<S: State> Demo<S> {
         self.past.len()
     }
 
-    /// Returns the discoveries that the reader has neither made nor got ahead of, in teaching order.
+    /// Returns the discoveries that the reader has not made, in teaching order. A prelude is
+    /// omitted once a later discovery has been made.
     fn undiscovered(&self) -> impl Iterator<Item = S::Discovery> {
         let discoveries = self.state.discoveries().into_iter().enumerate();
         discoveries.filter_map(|(bit, discovery)| {
@@ -100,10 +116,10 @@ impl<S: State> Demo<S> {
         self.undiscovered().next().is_none()
     }
 
-    /// Returns the first discovery that is left and lies ahead of the state, with the way there.
+    /// Returns the first remaining discovery that is reachable, and the hint that leads to it.
     ///
-    /// A step that makes a discovery and leaves none ahead ends an attempt. Only then is a new start
-    /// offered, so a reader who carries on is not asked again.
+    /// If none is reachable and the last step made a discovery, returns the first remaining
+    /// discovery with its [`State::restart_hint`].
     pub(super) fn goal(&self, lang: Lang) -> Option<(S::Discovery, Hint<S::Click>)> {
         let ahead = self
             .undiscovered()
@@ -115,13 +131,14 @@ impl<S: State> Demo<S> {
     }
 
     /// Returns the next action toward the [`goal`](Demo::goal) and the text of its hint, or `None`
-    /// if there is no goal, or the reader is still watching the last step.
+    /// if there is no goal, or if playback has yet to show the result of the last step.
     pub(crate) fn hint(&self, lang: Lang) -> Option<(Action<S::Click>, String)> {
         let (_, hint) = self.goal(lang).filter(|_| !self.is_result_pending)?;
         Some((hint.action, hint.text))
     }
 
-    /// Returns whether to sum up the figure. That must not give away a result before it has played.
+    /// Returns whether to show the takeaway. It waits for playback, so that it does not reveal the
+    /// result early.
     pub(super) fn shows_takeaway(&self) -> bool {
         self.is_complete() && !self.is_result_pending
     }
@@ -187,7 +204,7 @@ impl<S: State> Demo<S> {
         Some(())
     }
 
-    /// Counts an action that changes nothing, so that a screen reader still answers it.
+    /// Counts an action that changes nothing, so that a screen reader still announces `reason`.
     fn without_effect(mut self, reason: Label) -> Rc<Self> {
         self.no_effect = Some(reason);
         self.actions += 1;
@@ -195,7 +212,8 @@ impl<S: State> Demo<S> {
     }
 
     fn restore(&mut self, code: &str) {
-        // This is the figure's own code, which may be longer than a link is allowed to be.
+        // Skip `permalink::decode`: the figure created this code itself, and the code may exceed
+        // the maximum length of a link.
         let body = code.split('.').nth(2).unwrap_or_default();
         if let Ok(state) = self.state.restore(body) {
             self.state = state;
@@ -238,13 +256,14 @@ impl<S: State> Reducible for Demo<S> {
             Action::Tool(Tool::Reset) => {
                 is_new_step = true;
                 demo.state = self.state.reset(&self.opening);
-                // The hints start again too, if the figure is back where they begin.
+                // Restart the hints if they were finished and Reset has restored the opening state.
                 if self.is_complete() && demo.state.permalink() == self.opening.permalink() {
                     demo.found = 0;
                 }
             }
         }
-        // The reader has interrupted a running system, so its result has never happened.
+        // The reader acted before playback reached the result of the previous step. In a live
+        // figure that result never happens, so its discoveries do not count.
         if S::IS_LIVE && self.is_result_pending {
             demo.found &= self.found_earlier;
         }

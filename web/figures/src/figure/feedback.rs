@@ -1,9 +1,9 @@
 //! Keeps the feedback on a click in view on a phone.
 //!
-//! A reader meets a figure at the bottom of the screen, and often taps before its feedback has
-//! scrolled into view. Scrolling the page would move the control from under the finger. So the
-//! feedback is drawn above the figure instead, over text that has been read, until the next scroll or
-//! key press. A key could move the focus to a link that the feedback covers.
+//! A figure scrolls in from the bottom of the screen, and the reader often taps before its feedback
+//! is visible. Scrolling the page would move the control from under the finger. So the feedback is
+//! drawn above the figure instead, over text that has been read. It moves back on the next scroll,
+//! or on the next key press, which could move the focus to a link that the feedback covers.
 
 use super::motion::matches_media;
 use gloo::events::{EventListener, EventListenerOptions};
@@ -11,7 +11,7 @@ use gloo::utils::window;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// The attribute that `figure.css` moves the feedback by.
+/// The attribute that makes `figure.css` draw the feedback above the figure.
 const RAISED: &str = "data-raised";
 
 /// Raises the `feedback` of a figure after each of the reader's `actions`, if it is below the screen.
@@ -48,7 +48,7 @@ impl Raised {
             feedback.style().set_property(name, &pixels).ok()?;
         }
         feedback.set_attribute(RAISED, "").ok()?;
-        // The embed keeps its keys from bubbling to the window.
+        // The custom element stops key events from bubbling, so listen in the capture phase.
         let events = [
             ("scroll", EventListenerOptions::default()),
             ("keydown", EventListenerOptions::run_in_capture_phase()),

@@ -14,7 +14,7 @@ use tsunagu_ui::components::{Announcer, HintOrTakeaway, Toolbar, Tools, Verdict,
 use tsunagu_ui::{unbroken, use_focus_successor, with_word_breaks};
 use yew::prelude::*;
 
-/// The controls that take the focus from one that has disappeared, in order of preference.
+/// The controls that get the focus when the focused control disappears, in order of preference.
 const FOCUS_SUCCESSORS: [&str; 3] = [
     ".button.suggested",
     "[data-action=play]",
@@ -104,7 +104,8 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
     let on_event = props.host.on_event.clone();
     use_change(event, move |event| on_event.emit(event.clone()));
 
-    // These stay the same between two events of the clock, while each frame is rendered.
+    // Playback renders on every frame, but these values change only with `demo.run` or the
+    // language, so they are memoized.
     let derived = use_memo((demo.run, lang), |_| {
         let code = match demo.clock {
             Some(_) => demo.state.permalink().into(),
@@ -184,7 +185,8 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
     root
 }
 
-/// Renders lines of a terminal. Commands, which start with `$`, are quieter than their output.
+/// Renders lines of a terminal. Commands, which start with `$`, have a more muted color than their
+/// output.
 fn transcript(text: &str) -> Html {
     html! {
         <pre class="evidence" lang="en">

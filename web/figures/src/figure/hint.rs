@@ -1,4 +1,4 @@
-//! The control that a figure outlines, and the words that name it.
+//! A hint: the control that a figure outlines as the next click, and the text that suggests it.
 
 use super::state::{Action, Tool};
 use tsunagu_i18n::{Lang, texts};
@@ -13,8 +13,8 @@ texts! {
 /// The next action toward a discovery, in a figure whose controls send clicks of type `C`.
 pub(crate) struct Hint<C> {
     pub(crate) action: Action<C>,
-    /// A sentence or two, written for this step. The last name in quotation marks is that of the
-    /// control. It asks a question only if the reader could guess the answer.
+    /// A sentence or two, written for this step. The last quoted phrase must be the control's
+    /// label. The text asks a question only if the reader could guess the answer.
     pub(crate) text: String,
 }
 
@@ -31,12 +31,12 @@ impl<C> Hint<C> {
         Hint::new(Action::Click(click), text)
     }
 
-    /// Returns the offer to start again with Reset.
+    /// Returns the generic hint that suggests Reset.
     pub(crate) fn reset(lang: Lang) -> Hint<C> {
         Hint::reset_to_try(HintText::Reset.text(lang))
     }
 
-    /// Like [`Hint::reset`], in words that say what to try then.
+    /// Like [`Hint::reset`], but with a text that says what to try after the reset.
     pub(crate) fn reset_to_try(text: &str) -> Hint<C> {
         Hint::new(Action::Tool(Tool::Reset), text)
     }

@@ -13,7 +13,8 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};
 use yew::prelude::*;
 
-/// One animation. Times are in milliseconds since the click, or positions of the clock.
+/// One animation. Times are in milliseconds since the click or, during playback, since the start of
+/// the clock.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cue {
     pub(crate) start: u32,
@@ -24,17 +25,18 @@ pub struct Cue {
 /// What a [`Cue`] does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Effect {
-    /// A token follows a route through the centers of all elements that match the selectors, in
-    /// order. Without at least two, nothing happens.
+    /// A *token*, which is a small moving marker, passes through the centers of all elements that
+    /// match the selectors, in order. Nothing happens if fewer than two elements match.
     Travel {
         token: Token,
         route: Vec<String>,
         direction: Direction,
     },
-    /// The matching elements have an earlier look until the cue starts, and then take their own.
+    /// The matching elements have the style `from` until the cue starts, and then transition to
+    /// their normal style.
     Change {
         selector: String,
-        /// The CSS properties of the earlier look, as the members of a JSON object.
+        /// The CSS properties before the change, as the members of a JSON object.
         from: &'static str,
     },
 }
@@ -95,7 +97,7 @@ impl Cue {
         Cue::change_from(start, selector, r#""opacity":0"#)
     }
 
-    /// Gives the matching elements an earlier look until `start`. See [`Effect::Change`].
+    /// Gives the matching elements the style `from` until `start`. See [`Effect::Change`].
     pub(crate) fn change_from(start: u32, selector: impl Into<String>, from: &'static str) -> Cue {
         let selector = selector.into();
         Cue {
@@ -105,7 +107,7 @@ impl Cue {
         }
     }
 
-    /// Returns the time at which this cue changes the picture, unless it only moves a token.
+    /// Returns the time at which this cue changes the picture, or `None` if it only moves a token.
     pub(crate) fn change(&self) -> Option<u32> {
         matches!(self.effect, Effect::Change { .. }).then_some(self.start)
     }
@@ -122,8 +124,8 @@ impl Cue {
     }
 }
 
-/// Returns the cues of a click, and more that hold back its verdict, its hint and the outline of the
-/// next control until the last change to the picture. Screen readers are not kept waiting.
+/// Adds cues that hide the feedback and the outline of the suggested control until the last change
+/// to the picture. The announcement for screen readers is not delayed.
 pub(crate) fn with_feedback_last(mut cues: Vec<Cue>) -> Vec<Cue> {
     if let Some(end) = cues.iter().filter_map(Cue::change).max() {
         cues.extend([
@@ -149,14 +151,14 @@ impl Token {
 /// Properties for [`Motion`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct MotionProps {
-    /// A new value stops the current cues, and plays these.
+    /// Changing this value stops the running animations and starts `cues`.
     pub run: usize,
     /// The animations.
     pub cues: Rc<[Cue]>,
-    /// How many milliseconds of them to skip.
+    /// How many milliseconds to skip at the start of the animations.
     #[prop_or_default]
     pub elapsed: u32,
-    /// Whether the tokens stand still where they are by then.
+    /// Whether the tokens are frozen at their positions after `elapsed` milliseconds.
     #[prop_or_default]
     pub is_paused: bool,
 }
@@ -221,13 +223,15 @@ impl Run {
             animations: RefCell::default(),
             off_screen: RefCell::default(),
         });
-        // Cues that have begun continue those of the last run, so no frame may pass without them.
+        // These cues continue the previous run's animations, so start them now to avoid a frame
+        // without them.
         if animator.props.elapsed > 0 {
             animator.clone().play();
             let frame = None;
             return Some(Run { animator, frame });
         }
-        // Measuring the elements needs a layout, so it waits for the frame that needs one anyway.
+        // Measuring the elements forces a layout, so wait for the next frame, which needs a layout
+        // anyway.
         let on_frame = Closure::once({
             let animator = animator.clone();
             move || animator.play()
@@ -262,7 +266,7 @@ impl Animator {
             is_paused,
             ..
         } = self.props;
-        // A paused picture has its own look, and only the tokens that are on their way.
+        // While paused, skip style changes, and show only the tokens that are already moving.
         let cues = Vec::from_iter(cues.iter().filter(|cue| {
             cue.start + cue.duration > elapsed
                 && (!is_paused || (cue.change().is_none() && cue.start < elapsed))

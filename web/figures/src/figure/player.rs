@@ -17,7 +17,7 @@ use tsunagu_ui::components::{Button, Icon, Shape};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The most that one frame advances the playback, so that a busy browser skips no event.
+/// The maximum playback time per frame, in milliseconds, so that a busy browser skips no event.
 const MAX_FRAME: u32 = 250;
 
 texts! {
@@ -116,8 +116,8 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
     }
 }
 
-/// Reports the milliseconds from each animation frame to the next, until this is dropped. It does
-/// not depend on renders, of which Yew may skip some.
+/// Reports the milliseconds from each animation frame to the next, until this is dropped. It runs
+/// independently of rendering, because Yew may skip a render.
 struct FrameLoop {
     on_frame: Callback<u32>,
     next_frame: Cell<Option<AnimationFrame>>,

@@ -20,9 +20,9 @@ pub(crate) enum Tool {
 /// A movement of the clock. It is not a step: it cannot be undone, and the host is not told.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Playback {
-    /// Plays how the last click has led to its result.
+    /// Plays the events that led from the last click to its result.
     Start,
-    /// Plays on or, at the end, from the beginning.
+    /// Resumes playback, or restarts it if the clock is at its end.
     Play,
     Pause,
     /// Plays for this many milliseconds.
@@ -39,14 +39,15 @@ pub(crate) enum Action<C> {
     Playback(Playback),
 }
 
-/// The state of a figure. Its permalink must determine everything but notes on earlier clicks.
+/// The state of a figure. Its permalink must determine all of it, except for fields that only
+/// describe how the state was reached, such as the state before the last click.
 pub(crate) trait State: Clone + 'static {
     /// A click on one of the figure's controls.
     type Click: Clone + PartialEq;
-    /// Something to find out in the figure. The reader can do so in any order.
+    /// A behavior that the reader can find in the figure. Discoveries can be made in any order.
     type Discovery: Copy + PartialEq;
 
-    /// Whether a discovery lasts after the state has stopped showing it, as after a reset.
+    /// Whether a discovery still counts when the state no longer shows it, such as after a reset.
     const KEEPS_DISCOVERIES: bool = true;
 
     /// Whether the figure is a running system, in which a click happens at the time on the clock.
@@ -87,21 +88,23 @@ pub(crate) trait State: Clone + 'static {
     /// most 32, and the opening state shows none.
     fn discoveries(&self) -> Vec<Self::Discovery>;
 
-    /// Returns whether a discovery only prepares for the later ones, as a usual case or a mistake
-    /// does. A reader who has made a later one is ahead, and no hint leads back to it.
+    /// Returns whether a discovery only prepares for later ones, for example by showing the normal
+    /// case or a mistake. The hints skip it once the reader has made any later discovery.
     fn is_prelude(&self, _discovery: Self::Discovery) -> bool {
         false
     }
 
-    /// Returns whether this state shows a discovery, under settings in which it makes its point.
+    /// Returns whether this state demonstrates a discovery. A result does not count under settings
+    /// in which it would not teach the intended point.
     fn shows(&self, discovery: Self::Discovery) -> bool;
 
     /// Returns the next action toward a discovery that this state does not show, or `None` if the
-    /// reader would have to take something back to get there. Repeating the action must reach the
-    /// discovery, and every discovery must be within reach of the opening state.
+    /// reader would have to undo something first. Following these hints must eventually reach the
+    /// discovery, and every discovery must be reachable from the opening state.
     fn hint(&self, discovery: Self::Discovery, lang: Lang) -> Option<Hint<Self::Click>>;
 
-    /// Returns the new start that brings a discovery within reach again.
+    /// Returns the hint that makes an unreachable discovery reachable again. By default, it
+    /// suggests Reset.
     fn restart_hint(&self, _discovery: Self::Discovery, lang: Lang) -> Hint<Self::Click> {
         Hint::reset(lang)
     }
@@ -112,7 +115,7 @@ pub(crate) trait State: Clone + 'static {
         None
     }
 
-    /// Returns the events that can be played, with the clock at rest on the one that is shown.
+    /// Returns the clock of the events that can be played, positioned at the event that is shown.
     fn clock(&self) -> Option<Clock> {
         None
     }
@@ -127,7 +130,7 @@ pub(crate) trait State: Clone + 'static {
     fn seek(&mut self, _event: usize) {}
 
     /// Returns the animation of the last click or, during playback, of the clock's current event.
-    /// In that case, the times of the cues are positions of the clock.
+    /// During playback, the times of the cues are positions of the clock.
     fn motion(&self, _playback: Option<&Clock>) -> Vec<Cue> {
         Vec::new()
     }
@@ -154,15 +157,17 @@ pub(crate) struct View {
     pub(crate) class: Classes,
     /// Additional `data-*` attributes of the root element. `None` omits one.
     pub(crate) data: Vec<(&'static str, Option<AttrValue>)>,
-    /// The picture and its controls. Nothing may change its size above a control. A control goes
-    /// below what it changes, which is then on the screen whenever the control is.
+    /// The picture and its controls. Nothing above a control may change size, because the control
+    /// would move. Put a control below what it changes, so that the change is on screen whenever
+    /// the control is.
     pub(crate) body: Html,
     /// The result of the last click. A figure that compares clusters has one for each.
     pub(crate) verdicts: Vec<VerdictProps>,
-    /// The few lines of a terminal that prove it, if any. A command starts with `$`.
+    /// A few lines of terminal output that support the verdicts, if any. A command starts with `$`.
     pub(crate) evidence: Option<String>,
     /// The sentence that replaces the hints once everything has been discovered.
     pub(crate) takeaway: &'static str,
-    /// Further output. It moves with the length of the verdict, so nothing in it changes the state.
+    /// Further output below the feedback. Its position depends on the length of the verdict, so it
+    /// must have no control that changes the state.
     pub(crate) footer: Html,
 }

@@ -1,4 +1,5 @@
-//! Explores the states of a figure, and writes its hinted route as a script.
+//! Explores the states of a figure, and writes a script of what a reader sees by following its
+//! hints.
 
 use super::{Action, Context, Demo, State, View};
 use crate::prerender::render;
@@ -23,7 +24,7 @@ impl<S: State> Demo<S> {
 }
 
 /// Returns one state for each `situation` that these clicks can reach from `start`. A situation is
-/// what the future of a state depends on, without its history.
+/// the part of a state that determines its future behavior, without its history.
 pub(crate) fn reachable<S: State, K: Hash + Eq>(
     start: S,
     clicks: &[S::Click],
@@ -44,8 +45,8 @@ pub(crate) fn reachable<S: State, K: Hash + Eq>(
     states
 }
 
-/// Asserts that each hint of a state outlines a control that is drawn, and leads on to its
-/// discovery.
+/// Asserts that each hint of a state outlines a control that is drawn, and that following the hints
+/// reaches the discovery.
 fn assert_hints_reach_discoveries<S: State>(start: &S) {
     const MAX_CLICKS: usize = 12;
     let next_click = |state: &S, goal| match state.hint(goal, Lang::En)?.action {
@@ -71,8 +72,8 @@ fn assert_hints_reach_discoveries<S: State>(start: &S) {
     }
 }
 
-/// Asserts that every discovery has a hint in the `opening` state, and that the hints of each
-/// [`reachable`] state [arrive](assert_hints_reach_discoveries).
+/// Asserts that every discovery has a hint in the `opening` state, and runs
+/// [`assert_hints_reach_discoveries`] on each [`reachable`] state.
 pub(crate) fn explore<S: State, K: Hash + Eq>(
     opening: S,
     clicks: &[S::Click],

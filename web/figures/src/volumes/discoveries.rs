@@ -1,4 +1,4 @@
-//! What there is to discover in each scene, and the way there.
+//! The discoveries of each scene, and the hints that lead to them.
 
 use super::Click;
 use crate::figure::Hint;
@@ -9,7 +9,7 @@ use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, Setting,
 use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::{AccessMode, Event, Rule, VolumeBindingMode};
 
-/// Returns the discoveries of a scene. Those of the chapter's demo are in the chapter's order, and
+/// Returns the discoveries of a scene. In the chapter's demo, they follow the chapter's order, and
 /// all of them are about ReadWriteOnce.
 pub(super) const fn of(scene: Scene) -> &'static [Discovery] {
     match scene {
@@ -32,8 +32,9 @@ pub(super) const fn of(scene: Scene) -> &'static [Discovery] {
     }
 }
 
-/// Returns whether the hints need not lead to a discovery any more. The chapter's three points are sharing, the
-/// second node and the zones. A reader who has got to the last is not sent back for detaching.
+/// Returns whether a discovery counts as made. The chapter's three main points are sharing on one
+/// node, the rejection of a second node, and zones. Once the reader has reached the last point
+/// ([`Discovery::RightZone`]), the discoveries about detaching are skipped.
 pub(super) fn is_made_or_skipped(cluster: &Cluster, discovery: Discovery) -> bool {
     let is_about_detaching = matches!(
         discovery,
@@ -72,7 +73,7 @@ fn shows(cluster: &Cluster, discovery: Discovery) -> bool {
     }
 }
 
-/// Returns the next click toward a discovery, if that lies ahead.
+/// Returns the next click toward a discovery, or `None` if the discovery is not reachable.
 pub(super) fn hint(session: &Session, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
     let cluster = session.cluster();
     if !is_reachable(cluster, discovery) {
@@ -98,8 +99,8 @@ pub(super) fn hint(session: &Session, discovery: Discovery, lang: Lang) -> Optio
     Some(Hint::click(Click::Do(action), text))
 }
 
-/// Returns the template of the hint for an action: the discovery's own if the action shows it, and
-/// otherwise one that says what the action prepares.
+/// Returns the template of the hint for an action: the discovery's own text if the action makes the
+/// discovery, and otherwise a text that says what the action prepares.
 fn wording(
     session: &Session,
     discovery: Discovery,
@@ -123,8 +124,8 @@ fn wording(
     step.text(lang)
 }
 
-/// Returns the new start for a discovery that does not lie ahead. Reset keeps the settings, so if one
-/// of them is in the way, the new start is to change it.
+/// Returns the hint that makes a discovery reachable again. Reset keeps the settings, so if a
+/// setting prevents the discovery, the hint suggests changing that setting instead.
 pub(super) fn restart_hint(cluster: &Cluster, discovery: Discovery, lang: Lang) -> Hint<Click> {
     let restore = |setting| choose(setting, StepHint::Restore, lang);
     match discovery {
@@ -150,8 +151,8 @@ fn is_reachable(cluster: &Cluster, discovery: Discovery) -> bool {
         _ if settings.mode != AccessMode::ReadWriteOnce => false,
         Discovery::WrongZone => settings.binding == VolumeBindingMode::Immediate,
         Discovery::FullZone | Discovery::RightZone => true,
-        // With zones, a second node is refused for another reason. And a reader who has just chosen
-        // them wants to see what they do before anything else.
+        // With zones, a second node is rejected for its zone instead of the access mode. Also, a
+        // reader who has just enabled zones wants to see their effect first.
         _ if settings.zones && !(is_about_pods && is_attached) => false,
         // This scene cannot start another pod on node-a.
         Discovery::TwoWriters if cluster.scene == Scene::Moving => cluster.may_be_used_on(NODE_A),
@@ -160,13 +161,14 @@ fn is_reachable(cluster: &Cluster, discovery: Discovery) -> bool {
         Discovery::TwoWriters => {
             forced_from(cluster).is_none_or(|node| !cluster.is_attached_to(node))
         }
-        // After a force detach, the story is about the pods that may have outlived it.
+        // After a force detach, the hints stay with the unconfirmed pods and their effects.
         _ => cluster.unconfirmed().is_empty(),
     }
 }
 
-/// Returns whether the reader's latest move was to take the volume away from its pods or its node. A
-/// force detach under running pods does not count, because what follows it is worth seeing.
+/// Returns whether the volume was last unmounted or detached, rather than attached or mounted. A
+/// force detach that leaves unconfirmed pods does not count, because its consequences are still to
+/// be discovered.
 fn is_tearing_down(cluster: &Cluster) -> bool {
     let moves = cluster.history.events().filter_map(|event| match event {
         Event::Attached { .. } | Event::Mounted { .. } => Some(false),
@@ -177,7 +179,7 @@ fn is_tearing_down(cluster: &Cluster) -> bool {
     moves.last().unwrap_or(false)
 }
 
-/// Returns the node whose pods may have outlived a force detach.
+/// Returns the node whose pods may still be running after a force detach.
 fn forced_from(cluster: &Cluster) -> Option<NodeId> {
     cluster.unconfirmed().first().map(|pod| pod.node)
 }
@@ -206,7 +208,8 @@ fn next_action(cluster: &Cluster, discovery: Discovery) -> UserAction {
         _ if cluster.is_attached_to(node) => Mount(node),
         _ => Attach(node),
     };
-    // `home` is the node that the volume was forced from, or else one that has it or can get it.
+    // `home` is the node that the volume was force-detached from, or else a node to which it is or
+    // can be attached.
     let forced_from = forced_from(cluster);
     let (home, other) = match (forced_from, cluster.attach_rejection(NODE_A)) {
         (Some(NODE_A), _) | (None, None) => (NODE_A, NODE_B),

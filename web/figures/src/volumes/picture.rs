@@ -126,7 +126,7 @@ impl Picture<'_> {
 
     fn line(&self, cluster: &Cluster, node: NodeId, from: Column) -> Option<Html> {
         let name = cluster.history.now().node(node)?.name.as_str();
-        // What a pod waits for stays in the picture for as long as the pod does.
+        // The reason that a pod is waiting stays in the picture for as long as the pod waits.
         let obstacle = waiting_pods(cluster, node)
             .next()
             .and_then(|_| cluster.attach_rejection(node));
@@ -153,7 +153,7 @@ impl Picture<'_> {
         let (scene, lang) = (cluster.scene, self.context.lang);
         let node = cluster.history.now().node(id)?;
         let attached = cluster.is_attached_to(id);
-        // An attach belongs to the node, and everything else to its pods.
+        // The Attach button acts on the node, so it goes above the pods. The others go below them.
         let mut buttons = self.buttons(Some(id));
         let attach = scene
             .controls()
@@ -210,7 +210,7 @@ struct StageLabelsProps {
     lang: Lang,
 }
 
-/// The name of each stage, and what it is done for.
+/// The name of each stage, and its scope: per PVC, per node or per pod.
 #[component]
 fn StageLabels(&StageLabelsProps { lang }: &StageLabelsProps) -> Html {
     let stage = |slug: &'static str, name: Label, unit: Label| {
@@ -282,10 +282,10 @@ fn pods(cluster: &Cluster, node: NodeId) -> Vec<PodPicture> {
     pods
 }
 
-/// Returns how many of a node's pods are drawn. If they do not all fit, the count of the others
-/// takes the last place.
+/// Returns how many of a node's pods are drawn. If they do not all fit, the last slot shows the
+/// number of hidden pods instead.
 const fn visible_pods(scene: Scene, count: usize) -> usize {
-    // The chapter draws three. The four nodes of `Scene::Zones` are too narrow for that.
+    // The chapter draws three pods. The four nodes of `Scene::Zones` are too narrow for three.
     const PLACES: usize = 3;
     if count <= PLACES && !matches!(scene, Scene::Zones) {
         PLACES
@@ -307,9 +307,9 @@ fn pod(name: &Name, state: PodState) -> PodPicture {
     }
 }
 
-/// Returns the file on the volume. Each pod writes one line when it mounts the volume, and a pod
-/// that was force detached is drawn as if it never stopped. ReadOnlyMany would not stop a pod from
-/// writing, but the pods use that mode as it is meant: they only read a file from a backup.
+/// Returns the file on the volume. Each pod writes one line when it mounts the volume, and an
+/// unconfirmed pod is drawn as if it never stopped. ReadOnlyMany would not stop a pod from writing,
+/// but the pods use that mode as it is meant: they only read a file from a backup.
 pub(crate) fn orders(cluster: &Cluster) -> Orders {
     let mut orders = Orders::default();
     if cluster.settings.mode == AccessMode::ReadOnlyMany {
