@@ -1,5 +1,6 @@
-// Records input to a prerendered figure and replays it once the WebAssembly has loaded. Both the
-// page and the custom element use this. The classes that it sets are in `base.css`.
+// Records input to a prerendered figure and replays it once the WebAssembly has loaded. A drag, a
+// text selection or a scroll position inside a figure is not replayed. Both the site and the custom
+// element use this. The classes that it sets are in `base.css`.
 
 const CONTROLS = 'button, input[type="radio"], summary';
 const TOGGLE = '[aria-pressed], [role="switch"]';
@@ -8,7 +9,7 @@ const SLIDER = 'input[type="range"]';
 const PROMPT = '.prompt textarea';
 const RUN = '[data-action="run"]';
 const ENTER = 13;
-/** The attributes that name the object of a control, on the control or on an ancestor. */
+/** The attributes, on a control or an ancestor, that name the object that the control acts on. */
 const OBJECTS = ['data-node', 'data-volume', 'data-member', 'data-domain', 'data-part'];
 
 /** Identifies a control by what it does or else by its label, because a click may have moved it. */
@@ -23,7 +24,7 @@ function keyOf(control) {
 const findAll = (root, tag, key) =>
   [...root.querySelectorAll(tag)].filter(control => keyOf(control) === key);
 
-/** Returns what finds the counterpart of `control` in the live figure. */
+/** Returns the tag, key and index that identify `control` in the live figure. */
 function locate(root, control) {
   const tag = control.localName;
   const key = keyOf(control);
@@ -52,7 +53,7 @@ function takeLine(root) {
  */
 export function recordInput(root, steps = []) {
   const record = (control, details) => {
-    // A toggle has not moved yet, so a second click is impatience, and must not cancel the first.
+    // A prerendered toggle does not move, so a second click is a retry. It must not undo the first.
     if (control.matches(TOGGLE) && control === steps.at(-1)?.control) return;
     steps.push({ ...locate(root, control), control, ...details });
     (control.closest('label') ?? control).classList.add('queued');
@@ -68,9 +69,9 @@ export function recordInput(root, steps = []) {
     },
     keydown(event) {
       if (!event.target.matches(PROMPT) || event.shiftKey) return;
-      // Tab cannot complete a word yet, but must not take the next keys elsewhere.
+      // Tab cannot complete a word yet, but must not move the focus out of the prompt.
       if (event.key === 'Tab' && event.target.value) event.preventDefault();
-      // Safari ends a composition before the Enter that confirms it, so `isComposing` won't do.
+      // `isComposing` is not enough: Safari ends an IME composition before its confirming Enter.
       if (event.keyCode !== ENTER) return;
       event.preventDefault();
       root.querySelector(RUN).click();
@@ -91,8 +92,8 @@ export function recordInput(root, steps = []) {
 }
 
 /**
- * Hides the prerendered figure inside `root`, which a permalink is going to replace. It shows the
- * opening state, so input to it would not apply.
+ * Hides the prerendered figure inside `root`, which a permalink is going to replace. The markup
+ * shows the opening state, so input to it would not apply to the linked state.
  */
 export function showPlaceholder(root) {
   root.querySelector('.prerendered')?.classList.add('placeholder');
@@ -139,7 +140,7 @@ function setValue(field, value) {
   );
 }
 
-/** Runs a line in a live playground, and leaves what the reader is typing at its prompt. */
+/** Runs a line in a live playground, and preserves what the reader is typing at its prompt. */
 function runLine(live, line) {
   const prompt = live.querySelector(PROMPT);
   const typed = prompt.value;
@@ -154,7 +155,7 @@ function runLine(live, line) {
  */
 async function replay(live, steps, movesFocus) {
   for (const { tag, key, index, value, isCommand, focusOnly } of steps) {
-    // The engine queues commands itself, so those that the reader enters now stay behind these.
+    // Commands need not wait: the engine queues them, ahead of any that the reader enters now.
     await (isCommand ? rendered() : settled(live));
     if (!live.isConnected) return;
     const control = findAll(live, tag, key)[index];
@@ -176,7 +177,7 @@ export function replaceFigure(root, live, steps) {
   replay(live, steps, hadFocus);
 }
 
-/** Does the same for a playground. Its prompt takes over at once, so that no key is lost. */
+/** Like `replaceFigure`, for a playground. Its prompt takes over at once, so no key is lost. */
 export function replacePlayground(root, live, steps) {
   const [early, prompt] = [root, live].map(screen => screen.querySelector(PROMPT));
   const isTyping = early?.matches(':focus');

@@ -58,7 +58,7 @@ const startEngine = async () => (await import('./engine.js')).startEngine(engine
 /** Returns the figure in a permalink, which has the form `v1.<figure>.<body>.<checksum>`. */
 const figureOf = link => link.split('.')[1];
 
-/** Free play in a scenario is the built-in challenge of that name. */
+/** Returns the element's challenge. Each `scenario` is a built-in challenge for free play. */
 const challengeOf = demo => demo.getAttribute('challenge') ?? demo.getAttribute('scenario');
 
 /** Downloads and instantiates a bundle once, and returns its exports. A failure can be retried. */
@@ -78,7 +78,7 @@ async function load(bundle) {
   }
 }
 
-/** The style sheet for each text of CSS, which all elements share. */
+/** The `CSSStyleSheet` for each string of CSS, shared by all elements. */
 const sheets = new Map();
 
 function sheetOf(style) {
@@ -96,7 +96,7 @@ const viewportObserver = new IntersectionObserver(
   { rootMargin: '400px' },
 );
 
-/** Scrolls to the element that the permalink in the URL is for. A frame leaves that to its host. */
+/** Scrolls to the element that the permalink in the URL is for. Does nothing in an iframe. */
 function scrollToLinkedDemo() {
   const [, figure, challenge] = location.hash.match(/^#v\d+\.([\w-]+)\.([\w-]*)/) ?? [];
   const demos = [...document.querySelectorAll('tsunagu-demo:not([state])')].filter(
@@ -135,7 +135,7 @@ class TsunaguDemo extends HTMLElement {
     if (this.#root.querySelector('.prerendered')) this.#updateRecording();
     else this.#reset();
     viewportObserver.observe(this);
-    // This waits for the host's router, and keeps a position that the reader or the browser has set.
+    // Wait a frame for the host's router, and scroll only if the page is still at the top.
     if (figureOf(this.#link)) requestAnimationFrame(() => scrollY === 0 && scrollToLinkedDemo());
   }
 
@@ -160,7 +160,7 @@ class TsunaguDemo extends HTMLElement {
       else if (name !== 'controls') this.#reset();
       viewportObserver.observe(this); // the previous download may have failed
     } else if (this.#bundle === this.#mountedBundle) {
-      // A host may write the state of each step back, which must not restart the figure.
+      // A host may copy each step's permalink into `state`, which must not restart the figure.
       if (name !== 'state' || newValue !== this.#shownState) this.#showFigure();
     } else {
       // The new figure is in another bundle, so start over as a newly connected element.
@@ -195,7 +195,7 @@ class TsunaguDemo extends HTMLElement {
     this.#showFigure();
   }
 
-  /** Makes these texts of CSS the style sheets of the shadow root. */
+  /** Makes these strings of CSS the style sheets of the shadow root. */
   #adopt(...styles) {
     this.#root.adoptedStyleSheets = styles.map(sheetOf);
   }
@@ -207,7 +207,7 @@ class TsunaguDemo extends HTMLElement {
     replace(this.#root, this.#mount.node, this.#takeInput());
   }
 
-  /** Records the input to the prerendered markup, unless that is not what the figure will show. */
+  /** Records the input to the prerendered markup, unless a permalink will replace its state. */
   #updateRecording(earlierInput) {
     if (this.#attributes.state && this.#bundle !== bundles.playground) {
       this.#takeInput();
@@ -247,7 +247,7 @@ class TsunaguDemo extends HTMLElement {
     return figures.get(figureOf(state)) ?? figures.get(lesson);
   }
 
-  /** The bundle that contains the figure. The chapter's bundle reports an unknown figure. */
+  /** The bundle that contains the figure. For an unknown figure, `chapter` shows the error. */
   get #bundle() {
     return bundles[this.#figure?.bundle ?? 'chapter'];
   }

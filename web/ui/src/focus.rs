@@ -4,14 +4,16 @@ use js_sys::wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// Matches a control that has the focus of a keyboard or a screen reader, and may remove itself. A
-/// mouse does not need the focus, and a text field is left out to keep typing fast.
+/// Matches a control that has keyboard or screen reader focus, and that a render may remove. Mouse
+/// focus is ignored because a mouse user does not need it. Text fields are excluded to keep typing
+/// fast.
 const FOCUSED_CONTROL: &str = ":focus-visible:not(textarea, [contenteditable])";
 
 /// Moves the focus on if this render removes or hides the focused control in `root`. The focus goes
 /// to the first of the `successors`, which are CSS selectors, that matches a visible element.
 ///
-/// An element with `data-interim-focus` has the focus only until an earlier successor is there.
+/// An element with `data-interim-focus` keeps the focus only until a successor that comes earlier
+/// in the list is visible.
 #[hook]
 pub fn use_focus_successor(root: NodeRef, successors: Vec<AttrValue>) {
     // Yew has yet to apply this render to the DOM.
@@ -26,7 +28,8 @@ pub fn use_focus_successor(root: NodeRef, successors: Vec<AttrValue>) {
     });
 }
 
-/// Returns whether a control that had the focus cannot keep it, and has not passed it on.
+/// Returns whether a control that had the focus cannot keep it, and no other element in `root` has
+/// been focused.
 fn needs_successor(root: &NodeRef, control: &HtmlElement) -> bool {
     let has_passed_it_on = find(root, ":focus").is_some_and(|focused| focused != *control);
     !has_passed_it_on && (control.has_attribute("data-interim-focus") || !is_visible(control))

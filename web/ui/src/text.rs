@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-/// Ends the text of a link, and stays on the line of its last word.
+/// An arrow for the end of a link's text. A no-break space keeps it next to the last word.
 pub const ARROW: &str = "\u{a0}→";
 
 /// Renders text, formatting the spans between backticks as code.
@@ -55,8 +55,8 @@ pub fn unbroken(text: &str) -> Html {
 /// Renders a label with `<wbr>` between the words that no space separates, as in `ReadWriteOnce`
 /// and 応答を待たずに外す.
 ///
-/// With `word-break: keep-all`, Japanese wraps only there. `auto-phrase` would find those places
-/// itself, but only Chromium has it.
+/// With `word-break: keep-all`, Japanese wraps only at a `<wbr>`. `auto-phrase` would find those
+/// places itself, but only Chromium has it.
 ///
 /// Chromium reads `<wbr>` as a space in an accessible name, so give a control an `aria-label`.
 pub fn with_word_breaks(label: &str) -> Html {

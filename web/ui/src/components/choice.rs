@@ -56,7 +56,7 @@ pub fn Choice(props: &ChoiceProps) -> Html {
             >
                 <input
                     type="radio"
-                    // After the back button, a browser would check it without a click.
+                    // Otherwise a browser restores the selection after Back, without a click.
                     autocomplete="off"
                     name={group.to_string()}
                     data-value={&option.value}

@@ -12,7 +12,8 @@ const COLORS: usize = 5;
 pub struct Writer(pub usize);
 
 impl Writer {
-    /// Returns the value of `data-writer`. Inside such an element, `--tsunagu-pod` is the color.
+    /// Returns the value of `data-writer`. Inside an element with this attribute, `--tsunagu-pod`
+    /// is the writer's color.
     #[must_use]
     pub fn attribute(self) -> String {
         (self.0 % COLORS).to_string()
@@ -84,7 +85,7 @@ pub struct FileDiskProps {
     /// The label of the outline.
     #[prop_or_default]
     pub absent: AttrValue,
-    /// The file. Only its last lines are shown, but damage never scrolls out of view.
+    /// The file. Only its last lines are shown, but the latest garbled line always stays visible.
     pub file: File,
     /// Whether the disk has room for two more lines.
     #[prop_or_default]

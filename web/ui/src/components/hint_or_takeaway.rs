@@ -9,7 +9,7 @@ use yew::prelude::*;
 pub struct HintOrTakeawayProps {
     /// The display language.
     pub lang: Lang,
-    /// The words that lead to the highlighted control, if there is one to suggest.
+    /// The text that suggests the highlighted control, if there is one.
     pub hint: Option<AttrValue>,
     /// The sentence that sums up the figure, once the reader has discovered everything.
     pub takeaway: Option<AttrValue>,

@@ -14,7 +14,8 @@ pub struct PrerenderedProps {
 }
 
 /// Wraps a figure that is rendered at build time, and says that it is loading if that takes a
-/// while. `web/embed/early-input.js` records its input, and replaces it with the live figure.
+/// while. `web/embed/early-input.js` records the reader's input, and later swaps in the interactive
+/// figure.
 #[component]
 pub fn Prerendered(PrerenderedProps { lang, children }: &PrerenderedProps) -> Html {
     html! {

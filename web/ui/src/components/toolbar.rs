@@ -37,7 +37,7 @@ pub struct ToolbarProps {
     pub onredo: Callback<()>,
     /// Called to reset the figure.
     pub onreset: Callback<()>,
-    /// Called for the link button, which then does not copy `code`.
+    /// If set, the link button calls this instead of copying the link to `code`.
     #[prop_or_default]
     pub onlink: Option<Callback<()>>,
 }
