@@ -2,9 +2,12 @@
 //!
 //! In the `volume` model, the user performs every step. Here the user creates PVCs, pods and
 //! workloads, machines lose power, and the controllers do the rest. Each controller has its own
-//! module. Time is part of the state: [`Command::Advance`] jumps from one scheduled wakeup to the
-//! next. Where real clusters vary, such as in the age of the last lease when power is lost, the
-//! [`TimingCase`](crate::time::TimingCase) selects early, typical or late timing.
+//! module.
+//!
+//! Time is part of the state: [`Command::Advance`] moves the clock by jumping from one scheduled
+//! step to the next. Some timings vary in real clusters, such as the age of the last lease when
+//! power is lost. A simulated cluster runs with their earliest, typical or latest values, as its
+//! [`TimingCase`](crate::time::TimingCase) selects, and a [`Forecast`] runs all three cases.
 //!
 //! ```
 //! use tsunagu_model::Model;
@@ -29,6 +32,17 @@
 //!
 //! The model follows Kubernetes v1.36. Each controller's module documentation lists what it does
 //! not model. VolumeSnapshots are not modeled.
+//!
+//! # Layers
+//!
+//! The code has five layers, and each imports only from those listed before it. All layers except
+//! `api` define methods on [`World`].
+//!
+//! 1. `api`: specs, objects, commands, events and rules.
+//! 2. `state`: [`World`], and the state that controllers keep in memory.
+//! 3. `controllers`: the scheduler, the kubelet, the other controllers and the CSI sidecars.
+//! 4. `simulation`: command handling, the clock, and conversion from and to snapshots.
+//! 5. `analysis`: what blocks an object, when it will recover, and what an action would disrupt.
 
 mod analysis;
 mod api;

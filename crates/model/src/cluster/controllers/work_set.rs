@@ -1,9 +1,15 @@
 //! Follows the event log as an informer does, so that the controllers look only at the objects that
 //! may need work.
 //!
-//! A [`WorkSet`] is only an optimization, and does not affect the outcome of a simulation. It is
-//! rebuilt after any event that [`WorkSet::update`] does not handle. It exists only while the
-//! controllers run, and is not part of the cluster's state.
+//! A [`WorkSet`] is only an optimization, and never changes the result of a simulation. It exists
+//! only while the controllers run, and is not part of the cluster's state.
+//!
+//! The work set learns of changes only from events, so an action that changes what another
+//! controller reads must emit an event. After a kind of event that [`WorkSet::update`] does not
+//! handle, the work set is rebuilt, and the controllers check every object again.
+//!
+//! The tests in `work_set/tests.rs` run random clusters with and without this optimization, and
+//! compare every step.
 
 use super::scheduler::cache::SchedulerCache;
 use crate::cluster::api::event::{Event, EventKind, ObjectRefs};
