@@ -91,8 +91,9 @@ fn find_source<'w>(world: &'w World, claim: &ClaimSpec) -> Option<&'w Claim> {
         .last()
 }
 
-/// Formats a driver's error as grpc-go does. The wording differs between drivers, so this is that of
-/// a well-known one, or else the name of the condition in the CSI specification.
+/// Formats a driver's error as grpc-go does. The wording differs between drivers, so the
+/// description is taken from a well-known driver, or else is the name of the condition in the CSI
+/// specification.
 pub(crate) fn driver_error(rule: Rule) -> String {
     let code = rule
         .code()

@@ -142,7 +142,8 @@ pub(crate) const fn volume_status(volume: &Volume) -> &'static str {
     }
 }
 
-/// Returns the name of the VolumeAttachment of a PV and a node. A real one ends with their hash.
+/// Returns the name of the VolumeAttachment of a PV and a node, as `csi-VOLUME-NODE`. In a real
+/// cluster, `csi-` is followed by a hash instead.
 #[must_use]
 pub fn attachment_name(volume: &Name, node: &Name) -> String {
     format!("csi-{volume}-{node}")

@@ -67,7 +67,7 @@ impl Printer {
     }
 
     /// Returns the objects of a kind such as `Pod`, or none if [`Printer::yaml`] omits that kind.
-    /// Of PVCs, PVs and nodes, only those whose name `is_selected` are formatted.
+    /// PVCs, PVs and nodes are included only if `is_selected` returns `true` for their name.
     pub fn manifests(&self, kind: &str, is_selected: impl Fn(&Name) -> bool) -> Vec<Value> {
         let snapshot = &self.snapshot;
         let claims = snapshot

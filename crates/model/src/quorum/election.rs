@@ -49,7 +49,7 @@ pub enum InvalidTimers {
     ElectionTimeoutTooLong,
 }
 
-/// How well elections work over a link.
+/// How much margin the election timeout leaves over the round-trip time of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkMargin {
     /// The election timeout is at least ten round trips, as etcd's tuning page asks.
@@ -61,7 +61,8 @@ pub enum LinkMargin {
 }
 
 impl Timers {
-    /// Returns how well a member can win an election whose deciding vote takes `round_trip`.
+    /// Returns the margin that the election timeout leaves if the vote that completes the quorum
+    /// takes `round_trip` to arrive.
     ///
     /// Sources: etcd's tuning page, and runs of etcd's Raft library with the default timers, which
     /// kept one leader at 800 ms and committed nothing at 1000 ms.

@@ -77,8 +77,8 @@ pub struct VoteCount {
     pub total: usize,
     /// The quorum size.
     pub needed: usize,
-    /// The voting members that reach the leader. Without a leader, the largest group that reaches
-    /// any one member.
+    /// The voting members that can reach the leader. Without a leader, the largest set of voting
+    /// members that a single voting member can reach, including itself.
     pub connected: Members,
     /// The voting members that are running but not in `connected`.
     pub isolated: Members,

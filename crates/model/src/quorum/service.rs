@@ -18,7 +18,7 @@ pub struct EndpointStatus {
     pub linearizable: bool,
     /// Whether the member serves serializable reads from its local data.
     pub serializable: bool,
-    /// Whether those reads may be stale, because the member cannot reach the leader.
+    /// Whether serializable reads may be stale, because the member cannot reach the leader.
     pub stale: bool,
 }
 

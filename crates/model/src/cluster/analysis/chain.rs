@@ -19,11 +19,11 @@ pub struct Blocker {
 /// When a wait resolves if nobody intervenes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Resolution {
-    /// When the next blocker in the chain resolves.
+    /// The wait resolves when the next blocker in the chain does.
     WithNext,
-    /// Between these earliest and latest times.
+    /// The wait resolves between these earliest and latest times.
     Between(Millis, Millis),
-    /// It will not resolve without action.
+    /// The wait will not resolve without action.
     Never,
 }
 

@@ -60,9 +60,9 @@ pub struct PodImpact {
     /// The final state of a run in which the successor is not Ready, or of the first run that
     /// affects this pod if there is no such run.
     pub end: Arc<World>,
-    /// The pod, in that state.
+    /// The ID of the pod in [`PodImpact::end`].
     pub pod: PodId,
-    /// Its replacement, or the pod itself if it is new.
+    /// The pod's replacement, or the pod itself if it is new.
     pub successor: Option<PodId>,
     /// When the successor is Ready, counted from the action.
     pub ready: Eta,

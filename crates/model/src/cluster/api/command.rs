@@ -27,7 +27,8 @@ pub enum Command {
     DeleteClaim(ClaimId),
     /// Deletes a PVC and removes its finalizers, even if a pod uses it.
     ForceDeleteClaim(ClaimId),
-    /// Sets the `storageClassName` and the `volumeName` of a PVC, as far as they are unset.
+    /// Sets the `storageClassName` and the `volumeName` of an unbound PVC. A field that is already
+    /// set keeps its value.
     CompleteClaim(ClaimId, Box<ClaimSpec>),
     /// Changes the requested size of a PVC.
     ResizeClaim(ClaimId, Quantity),
@@ -72,9 +73,10 @@ pub enum Command {
     /// Sets [`Pod::containers_ready`](super::object::Pod::containers_ready).
     SetContainersReady(PodId, bool),
     /// Reports the PVs of a running pod that none of its containers can write to, for example
-    /// because their `volumeMounts` set `readOnly`. Until then, the pod counts as writing to all.
+    /// because their `volumeMounts` set `readOnly`. Until this is reported, the pod counts as
+    /// writing to all of its PVs.
     SetUnwrittenVolumes(PodId, Vec<VolumeId>),
-    /// Replaces the labels of a pod. Its owner keeps it.
+    /// Replaces the labels of a pod. The pod keeps its owner, whatever the new labels are.
     SetPodLabels(PodId, Vec<Label>),
     /// Creates a pod.
     CreatePod(PodSpec),

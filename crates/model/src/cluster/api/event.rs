@@ -47,8 +47,8 @@ pub struct ObjectRefs {
     pub operation: Option<Operation>,
     /// A count whose meaning depends on the event or rule.
     pub count: u32,
-    /// A name that the message needs in addition to the objects above, such as that of a
-    /// ResourceQuota, or one that could not be resolved.
+    /// A name that the message needs in addition to the objects above, such as the name of a
+    /// ResourceQuota or of an object that was not found.
     pub name: Option<Name>,
 }
 
@@ -297,9 +297,9 @@ pub enum EventKind {
     OutOfServiceTaintAdded,
     /// The out-of-service taint was removed from a node.
     OutOfServiceTaintRemoved,
-    /// Another taint was added to a node.
+    /// A user added a taint other than the out-of-service taint to a node.
     TaintAdded,
-    /// Another taint was removed from a node.
+    /// A user removed a taint other than the out-of-service taint from a node.
     TaintRemoved,
     /// A ResourceQuota was deleted.
     QuotaDeleted,

@@ -275,11 +275,12 @@ pub struct Volume {
     pub delete_blocker: Option<Rule>,
     /// The periods in which pods could write to the disk through any PV, sorted by start time.
     pub writes: Vec<WriteSession>,
-    /// Since when the provisioner has been failing to delete it.
+    /// Since when the provisioner has been failing to delete the volume.
     pub delete_failing_since: Option<Millis>,
-    /// When the provisioner retries, once the cause of those failures is gone.
+    /// When the provisioner retries the deletion, once the cause of its failures is gone.
     pub delete_retry_at: Option<Millis>,
-    /// Whether it was deleted without its finalizers, so that it may still be attached.
+    /// Whether the PV was force deleted by removing its finalizers. Its volume may then still be
+    /// attached.
     pub force_deleted: bool,
 }
 

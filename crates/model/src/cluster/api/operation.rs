@@ -12,7 +12,8 @@ pub enum Operation {
     Schedule(PodId),
     /// Provisioning or binding a volume for a PVC.
     Provision(ClaimId),
-    /// Only provisioning, so the PVC can still bind to an existing PV.
+    /// Provisioning a volume for a PVC. Unlike with [`Operation::Provision`], the PVC can still
+    /// bind to an existing PV while this fails.
     CreateVolume(ClaimId),
     /// Expanding the backing volume or filesystem of a PVC.
     Expand(ClaimId),

@@ -1,7 +1,7 @@
 //! Exports the state of the simulation as a [`ClusterSnapshot`].
 //!
-//! Deleted objects are omitted, except for pods whose process is not known to have stopped, nodes
-//! that other objects still refer to.
+//! Deleted objects are omitted, except for pods whose process is not known to have stopped, and
+//! nodes that other objects still refer to.
 
 use crate::cluster::api::call::OperationKind;
 use crate::cluster::api::id::{ClaimId, VolumeId};

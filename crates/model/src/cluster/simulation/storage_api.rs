@@ -51,7 +51,7 @@ impl World {
         Ok(())
     }
 
-    /// Bound PVCs and PVs keep the name of the class, and can no longer be expanded.
+    /// Deletes a StorageClass. Bound PVCs and PVs keep its name, and can no longer be expanded.
     pub(crate) fn delete_storage_class(&mut self, id: ClassId, log: &mut EventLog) -> ApiResult {
         if id.index() >= self.classes.len() {
             return reject(Rule::StorageClassNotFound, ObjectRefs::default());
@@ -133,8 +133,8 @@ impl World {
         Ok(())
     }
 
-    /// A bound PVC keeps its capacity. Unlike a real cluster, the model does not let an attached
-    /// volume become a single-node one.
+    /// Updates the spec of a PV. A bound PVC keeps its capacity. Unlike a real cluster, the model
+    /// rejects changing the access modes of an attached volume from multi-node to single-node.
     pub(crate) fn update_volume(
         &mut self,
         id: VolumeId,

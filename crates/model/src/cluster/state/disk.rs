@@ -55,8 +55,8 @@ impl World {
         volumes.any(|own| self.disk_volumes(volume).any(|other| other == *own))
     }
 
-    /// Returns the PV in whose name a disk is attached to a node. A node has one VolumeAttachment
-    /// per disk, which names the PV of the first pod that needed it there.
+    /// Returns the PV through which the disk of `volume` is attached to a node. A node has one
+    /// VolumeAttachment per disk, which names the PV of the first pod that needed the disk there.
     pub(crate) fn attached_as(&self, volume: VolumeId, node: NodeId) -> VolumeId {
         let is_on_node = |alias: &VolumeId| {
             let attachment = self.attachment_index(*alias, node);

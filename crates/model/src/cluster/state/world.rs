@@ -151,8 +151,8 @@ impl World {
         }
     }
 
-    /// Adds a CSI driver, or replaces the one with its name. That must not change `attach_required`
-    /// while a pod uses one of its volumes.
+    /// Adds a CSI driver, or replaces the driver with the same name. A replacement must not change
+    /// `attach_required` while a pod uses one of the driver's volumes.
     pub fn install_driver(&mut self, driver: CsiDriver) {
         match self.drivers.iter_mut().find(|old| old.name == driver.name) {
             Some(old) => *old = driver,

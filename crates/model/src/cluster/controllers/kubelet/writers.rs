@@ -1,8 +1,9 @@
 //! Tracks which pods could write to a volume and when.
 //!
 //! Only a block device can be damaged, because each node caches its filesystem and assumes that no
-//! other node changes it. That happens if two nodes write to it, or if it is detached from a writer.
-//! A file server orders the writes of its clients, whatever the access mode of the PV.
+//! other node changes it. Damage occurs if two nodes write to the device, or if it is detached
+//! while a pod writes to it. A file server orders the writes of its clients, whatever the access
+//! mode of the PV.
 
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};
@@ -89,7 +90,8 @@ impl Volume {
 }
 
 impl World {
-    /// Changes the write sessions of a disk, of which each of its PVs has a copy.
+    /// Applies `change` to the write sessions of a PV's disk. Every PV that refers to the disk has
+    /// its own copy of the sessions, and all copies are changed.
     pub(crate) fn update_writes(
         &mut self,
         volume: VolumeId,
@@ -130,7 +132,8 @@ impl World {
         }
     }
 
-    /// Starts and ends the write sessions of a pod, so that it writes to all but these PVs.
+    /// Starts and ends the write sessions of a pod, so that it writes to all of its PVs except the
+    /// given ones.
     pub(crate) fn set_unwritten_volumes(
         &mut self,
         id: PodId,

@@ -62,7 +62,7 @@ impl<T> PerNode<T> {
 /// An attempt that found neither a node nor anything to preempt.
 struct Failure {
     rejections: Rejections,
-    /// The length of [`SchedulerCache::changes`] at that time.
+    /// The length of [`SchedulerCache::changes`] at the time of the attempt.
     changes_seen: usize,
 }
 

@@ -32,13 +32,13 @@ fn workload(pod: &Pod) -> Option<u32> {
 
 /// A summary of the pods that hold resources on a node.
 pub(crate) struct NodeInfo {
-    /// The simulated pods, each with its [`workload`]. That is `None` for a
-    /// Terminating pod, so that the pod does not count when replicas are spread across nodes.
+    /// The simulated pods, each with its [`workload`]. The workload is `None` for a Terminating
+    /// pod, so that the pod does not count when replicas are spread across nodes.
     pods: Vec<(PodId, Option<u32>)>,
     /// The allocatable resources minus all requests, or `None` if requests are not checked.
     free: Option<ResourceList>,
     allocatable: ScoredAmounts,
-    /// Includes the pods that are not simulated.
+    /// The sum of all requests, including those of the pods that are not simulated.
     requested: ScoredAmounts,
     /// The sum of the pods' [`PodSpec::capacity_request`], a unitless stand-in for CPU and memory.
     capacity_used: u32,
@@ -91,8 +91,9 @@ pub(crate) struct NodeRank {
     siblings: usize,
     /// The requested CPU plus the requested memory, each as a percentage of the allocatable amount.
     utilization: u64,
-    /// The number of the pod's PVCs whose clone source is out of the node's reach. The real
-    /// scheduler ignores that, but breaks ties at random again after each failed provisioning.
+    /// The number of the pod's PVCs whose clone source is not accessible from the node. The real
+    /// scheduler ignores clone sources, but breaks ties at random again after each failed
+    /// provisioning.
     distant_sources: usize,
     /// The sum of [`PodSpec::capacity_request`] over the node's pods.
     capacity_used: u32,

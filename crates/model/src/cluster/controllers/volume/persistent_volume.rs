@@ -56,10 +56,10 @@ impl World {
 
     /// Returns when a PVC is next synced. Returns `None` if a sync would change nothing.
     ///
-    /// A Terminating PVC needs a sync once no pod or clone uses it, or to take its PV back.
-    /// An unbound PVC needs one if a PV matches, if it can be assigned the default StorageClass, or
-    /// if the reason why it is Pending has not been reported yet. A bound PVC needs one only if its
-    /// PV no longer refers back to it.
+    /// A Terminating PVC needs a sync once no pod or clone uses it, or if its PV has lost its
+    /// `claimRef` and can be bound again. An unbound PVC needs one if a PV matches, if it can be
+    /// assigned the default StorageClass, or if the reason why it is Pending has not been reported
+    /// yet. A bound PVC needs one only if its PV no longer refers back to it.
     pub(crate) fn claim_sync_at(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let is_unreported = || claim.last_error != self.claim_pending_reason(id);
