@@ -1,8 +1,8 @@
 //! The `late-binding` lesson. It follows [a guide to late binding in GKE Agent Sandbox][guide],
 //! which these modules call "the guide".
 //!
-//! Its figures show two [`Scenario`]s, [`host_mount`] and [`steps`], and the running platforms of
-//! [`cold_start`].
+//! The modules [`host_mount`] and [`steps`] each implement a [`Scenario`] for the figures without a
+//! clock. The module [`cold_start`] simulates two platforms over time.
 //!
 //! [guide]: https://docs.cloud.google.com/filestore/docs/agent-sandbox-latebind
 
@@ -30,7 +30,7 @@ pub const SLUG: &str = "late-binding";
 pub trait Scenario: Sized {
     /// An action that the reader can take.
     type Action: Copy + PartialEq + Serialize + DeserializeOwned;
-    /// Something for the reader to find out.
+    /// An idea that the figure is meant to show, and that its hints lead the reader to.
     type Discovery: Copy + PartialEq + 'static;
 
     /// The figure's name in permalinks.
@@ -42,7 +42,7 @@ pub trait Scenario: Sized {
     /// Returns the name of the outcome, for `data-outcome`.
     fn outcome_slug(&self) -> &'static str;
 
-    /// Returns whether this state shows a discovery.
+    /// Returns whether this state demonstrates a [`Discovery`](Scenario::Discovery).
     fn shows(&self, discovery: Self::Discovery) -> bool;
 
     /// Returns a link to the state after these actions.

@@ -21,7 +21,7 @@ pub enum Scene {
     Downtime,
     /// The reader tries fixes for that outage, one at a time.
     Failover,
-    /// Every fix and setting.
+    /// The reader can select every fix and change every setting.
     Full,
 }
 

@@ -15,17 +15,19 @@ use tsunagu_model::volume::AccessMode;
 /// A figure of the lesson. Each has its own PVs and its own fields to edit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
 pub enum Scene {
-    /// `storageClassName`, with two PVs and a provisioner.
+    /// The reader edits `storageClassName`. There are two PVs and a provisioner.
     Class,
-    /// The size of the request, with two PVs.
+    /// The reader edits the requested size. There are two PVs.
     Size,
-    /// The binding mode and the pod's node, with a PV that only one node can use.
+    /// The reader edits the binding mode and the pod's node. One PV is accessible from only one
+    /// node.
     Node,
-    /// Every PV and every field.
+    /// The figure with every PV and every editable field.
     Full,
 }
 
-/// The index of the PV that holds the restored orders in [`Scene::Class`]. It has no class.
+/// The index in [`VOLUMES`] of the PV that, in [`Scene::Class`], holds the orders that were
+/// restored from a backup. It has no StorageClass.
 pub const RESTORED_VOLUME: usize = 1;
 
 impl Scene {
@@ -59,7 +61,8 @@ impl Scene {
         }
     }
 
-    /// Returns the actions that have a control. A link to [`Scene::Full`] can have others too.
+    /// Returns the actions for which the figure has a control. A permalink to [`Scene::Full`] may
+    /// also contain other actions.
     #[must_use]
     pub fn controls(self) -> Vec<UserAction> {
         let size = |size: &str| UserAction::SetSize(size.into());

@@ -1,7 +1,8 @@
 //! The `quorum` lesson: which failures an etcd cluster survives, depending on where its members
 //! run.
 //!
-//! [`Plan`] is the scenario of the `quorum` figure. Each of the others has a module.
+//! [`Plan`] is the initial state of the `quorum` figure. The lesson's other figures each have a
+//! module: [`majority`], [`partition`], [`placement`] and [`slow_vpn`].
 
 mod examples;
 pub mod majority;

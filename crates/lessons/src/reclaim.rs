@@ -54,7 +54,8 @@ impl Scene {
         }
     }
 
-    /// Returns a link to the state after `actions`, which include those of the opening.
+    /// Returns a link to the state after `actions`, which include the [`opening`](Scene::opening)
+    /// actions.
     #[must_use]
     pub fn permalink(self, actions: &[UserAction]) -> String {
         permalink::create(self.slug(), &actions)

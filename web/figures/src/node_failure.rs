@@ -124,7 +124,7 @@ impl State for NodeFailure {
         Some(Clock::compressed(&events).resting_at(self.choices.elapsed))
     }
 
-    /// A fix plays from the moment at which it is applied.
+    /// Starts the playback of a selected fix at the time when the fix is applied.
     fn plays_from(&self, click: &Click) -> Option<usize> {
         match click {
             Click::Delay(_) => None,

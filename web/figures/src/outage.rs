@@ -1,7 +1,7 @@
 //! The `outage` lesson: etcd is healthy, and the shop is down.
 //!
-//! This module implements the first figure, in which the reader bets on one of two shops and then
-//! looks for the part that broke.
+//! This module implements the first figure, in which the reader guesses which of two shops works,
+//! and then looks for the failed part in the cluster of the broken shop.
 
 mod drawing;
 mod path;
@@ -50,7 +50,7 @@ impl State for Inquiry {
         Inquiry::apply(self, click);
     }
 
-    /// The outcome is that of the cluster that the reader has turned to last.
+    /// Returns the outcome for the shop that the reader's last click applied to.
     fn outcome(&self) -> &'static str {
         match self.last() {
             None => "ok",

@@ -30,13 +30,13 @@ macro_rules! scene {
     };
 }
 
-/// Every PV and every field.
+/// The figure with every PV and every editable field.
 pub const FIGURE: Figure = scene!(Full, Title);
-/// The size of the request.
+/// The figure in which the reader edits the PVC's requested size.
 pub const SIZE: Figure = scene!(Size, SizeTitle);
-/// The StorageClass of the request.
+/// The figure in which the reader edits the PVC's StorageClass.
 pub const CLASS: Figure = scene!(Class, ClassTitle);
-/// The binding mode and the pod's node.
+/// The figure in which the reader edits the binding mode and the pod's node.
 pub const NODE: Figure = scene!(Node, NodeTitle);
 
 /// The reader's clicks, the PVC and pod that they produce, and the binding result.

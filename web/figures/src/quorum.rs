@@ -1,6 +1,7 @@
 //! The `quorum` lesson: how the placement of etcd members determines which failures stop writes.
 //!
-//! This module implements the figure with every placement, and its public modules the others.
+//! This module implements the `quorum` figure, which offers every example placement. Its public
+//! submodules implement the lesson's other figures.
 
 mod diagram;
 mod failures;
@@ -41,8 +42,9 @@ const PLACEMENTS: [Preset; 4] = [
     Preset::SharedIsp,
 ];
 
-/// Returns a command that changes the cluster and its error, if it fails. `has_route` is whether
-/// `kubectl` can reach the API servers that are up, which run next to the members.
+/// Returns a `kubectl apply` command line and its error, or `None` if the write would succeed.
+/// `has_route` is whether `kubectl` can reach the running API servers, which are on the same nodes
+/// as the etcd members.
 pub(crate) fn failed_write(world: &World, has_route: bool) -> Option<(String, String)> {
     let error = match world.leader() {
         _ if !has_route || world.voters_up().is_empty() => unreachable_api("10.0.0.10"),

@@ -30,13 +30,13 @@ pub const REBIND: Figure = figure!(
 /// What can become of the data.
 #[derive(Clone, Copy, PartialEq)]
 enum Discovery {
-    /// It is deleted with its PV.
+    /// The data is deleted with its PV.
     Lost,
-    /// It stays on a Released PV.
+    /// The data stays on a Released PV.
     Rescued,
     /// A recreated PVC gets another PV.
     NotRebound,
-    /// A recreated PVC gets it back.
+    /// A recreated PVC gets the data back.
     Recovered,
 }
 
@@ -44,7 +44,7 @@ enum Discovery {
 #[derive(Clone)]
 struct Reclaim {
     scene: Scene,
-    /// All clicks, including those of the opening.
+    /// All clicks, including the scene's opening actions.
     clicks: Vec<UserAction>,
     world: World,
     /// Where the data was before the last click.

@@ -112,7 +112,8 @@ impl Rollout {
     }
 }
 
-/// Returns the clock of a run, at rest on a frame. A new pod gets a moment to write.
+/// Returns the playback clock of a run, paused at `frame`. Unless the run deadlocks, the clock
+/// continues briefly after the last frame, so that the new pod is seen to write.
 pub(crate) fn clock(run: &Run, frame: usize) -> Clock {
     let events = Vec::from_iter(run.frames().iter().map(|it| it.elapsed.unwrap_or_default()));
     let mut clock = Clock::compressed(&events);
@@ -122,7 +123,8 @@ pub(crate) fn clock(run: &Run, frame: usize) -> Clock {
     clock.resting_on(frame)
 }
 
-/// Returns the command that shows a missed progress deadline and its output, once that has passed.
+/// Returns the `kubectl describe` command line and the output that reports
+/// `ProgressDeadlineExceeded`, or `None` if the progress deadline has not passed in this frame.
 pub(crate) fn deadline_report(frame: &Frame) -> Option<(String, String)> {
     let (_, deployment) = frame.world.workloads().next()?;
     (frame.elapsed? >= rollout::DEADLOCK_WAIT).then(|| {
@@ -162,7 +164,7 @@ impl State for Rollout {
         scenario.target.map(|_| clock(&self.run, frame))
     }
 
-    /// The first frame is the one before the update.
+    /// Starts the playback at frame 1, because frame 0 is the state before the update.
     fn plays_from(&self, _: &Click) -> Option<usize> {
         Some(1)
     }
@@ -181,7 +183,8 @@ impl State for Rollout {
         self.frame().outcome()
     }
 
-    /// With the reader's own names, the figure opens on the deadlock, and only its fixes are left.
+    /// Returns the discoveries. With the reader's own object names, the figure opens in the
+    /// deadlocked state, so only the discoveries about its fixes remain.
     fn discoveries(&self) -> Vec<Discovery> {
         let skipped = if self.names.is_some() { 2 } else { 0 };
         Discovery::ALL[skipped..].to_vec()

@@ -1,7 +1,8 @@
 //! A figure's state as a real cluster would show it: manifests, and the output of commands.
 //!
-//! This is kept out of [`Figure`](crate::figure::Figure), so that the custom element does not
-//! include it. Each [`Bundle`](crate::Bundle) has its own [`Observe`] function for the same reason.
+//! This code is kept out of [`Figure`](crate::figure::Figure), so that the `<tsunagu-demo>` custom
+//! element does not include it. Likewise, each [`Bundle`](crate::Bundle) has its own [`Observe`]
+//! function, so that it does not include the code for the figures of other bundles.
 
 mod cluster;
 mod sandbox_quorum;
@@ -19,7 +20,8 @@ use tsunagu_ui::components::File;
 /// The manifests and commands for one state of a figure.
 #[derive(Debug, Default)]
 pub struct Terminal {
-    /// The calls or commands that the last click stands for, as lines.
+    /// The CSI calls or shell commands that would perform the last click in a real cluster, as
+    /// lines of text.
     pub behind: Vec<String>,
     /// Abridged YAML documents.
     pub manifests: Vec<String>,
@@ -29,7 +31,8 @@ pub struct Terminal {
     pub caveat: Option<Caveat>,
     /// Whether the figure draws this terminal itself, and so needs no panel.
     pub is_in_figure: bool,
-    /// `None` if there is nothing to diagnose, or if that would give away the answer to a quiz.
+    /// The source of the input for the diagnosis page. It is `None` if there is nothing to
+    /// diagnose, or if a diagnosis would give away the answer to a quiz.
     dump: Option<Dump>,
     /// The cluster and its history, if the figure has one.
     source: Option<(World, Vec<Event>)>,
@@ -108,8 +111,8 @@ pub(crate) fn prompted((command, output): &(String, String)) -> String {
     format!("$ {command}\n{output}")
 }
 
-/// Returns the terminal for the slug of a figure and a permalink body, or `None` if the function
-/// has none for that figure.
+/// A function that returns the terminal for a figure's slug and a permalink body, or `None` if it
+/// has no terminal for that figure.
 pub type Observe = fn(&str, &str) -> Result<Option<Terminal>, LinkError>;
 
 /// An [`Observe`] function for the figures of all bundles.
@@ -132,8 +135,8 @@ pub fn observe(code: &str) -> Result<Option<Terminal>, LinkError> {
     permalink::decode(code).and_then(|(slug, body)| any(slug, body))
 }
 
-/// Returns the cluster, its history and the file on its first PV for the permalink code of a storage
-/// figure, or `None` for any other code.
+/// Returns the cluster, its events, and the file that the figure draws on its first PV, for the
+/// permalink code of a storage figure. Returns `None` for any other code.
 #[must_use]
 pub fn storage_cluster(code: &str, lang: Lang) -> Option<(World, Vec<Event>, File)> {
     let (slug, body) = permalink::decode(code).ok()?;

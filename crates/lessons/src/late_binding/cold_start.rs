@@ -1,5 +1,5 @@
-//! The `cold-start` figure, in which each user whom the reader sends arrives at two
-//! [`Platform`]s. They differ only in whether they have a warm pool.
+//! The `cold-start` figure, in which the reader sends users to two [`Platform`]s. Every user
+//! arrives at both platforms, which differ only in whether they have a warm pool.
 
 use super::platform::{Arrival, Platform, Session};
 use crate::permalink::{self, LinkError};
@@ -12,7 +12,7 @@ pub const SLUG: &str = "cold-start";
 
 /// The number of pods that the warm pool keeps.
 pub const POOL_SIZE: usize = 3;
-/// The most users that the figure takes. It bounds the work of a click, which simulates them all.
+/// The maximum number of users. It bounds the work of a click, which simulates all users again.
 pub const MAX_USERS: usize = 50;
 /// The longest time from one arrival to the next that a link may have. The figure's clock stops
 /// long before that.
@@ -46,8 +46,9 @@ impl Comparison {
         self.warm.sessions.iter().map(|it| it.arrival).collect()
     }
 
-    /// Returns the platforms after one more user, unless they have [`MAX_USERS`] already. During a
-    /// replay, this user takes the place of those who have yet to arrive.
+    /// Returns the platforms after one more user has arrived, up to a limit of [`MAX_USERS`]. Any
+    /// arrivals later than the new one are dropped, which happens if the reader clicks during a
+    /// replay.
     #[must_use]
     pub fn with(&self, arrival: Arrival) -> Comparison {
         let mut arrivals = self.arrivals();

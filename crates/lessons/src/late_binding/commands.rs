@@ -1,4 +1,5 @@
-//! The commands behind the steps of a session. They follow the guide's, with the figures' names.
+//! The shell commands that perform the steps of a session. They follow the guide's commands, but
+//! use the object names of the figures.
 
 use super::steps::Stage;
 use alloc::format;
@@ -13,10 +14,12 @@ pub enum Actor {
     NodeDaemon,
 }
 
-/// Returns who performs a stage for the first session, and how. The lesson's article
-/// defines the shell variables. Returns `None` for what is not a step of one session.
+/// Returns the component that performs a stage of the first session, and the shell command that it
+/// runs. The lesson's article defines the shell variables. Returns `None` for [`Stage::Resume`],
+/// which starts another session.
 ///
-/// The unmount includes the release, which must not run if the unmount fails.
+/// The command for [`Stage::Unmount`] includes that for [`Stage::Release`], because the finalizers
+/// must not be removed if the unmount fails.
 #[must_use]
 pub fn command(stage: Stage) -> Option<(Actor, String)> {
     let (claim, pod) = ("session-1", "warm-1");

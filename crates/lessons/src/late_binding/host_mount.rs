@@ -135,7 +135,8 @@ pub struct HostMount {
     pub performed: Option<Step>,
     /// The reason that the last action was rejected, if it was.
     pub rejection: Option<Rejection>,
-    /// The volume as it was before the kubelet deleted its files, if it has.
+    /// The volume as it was before the kubelet deleted its files, or `None` if they were not
+    /// deleted.
     pub before_wipe: Option<Volume>,
 }
 

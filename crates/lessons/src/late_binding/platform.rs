@@ -37,8 +37,8 @@ pub struct Startup {
 }
 
 impl Startup {
-    /// Returns the phase that the pod is in, and how many percent of the whole startup have passed.
-    /// Returns `None` once it runs.
+    /// Returns the phase that the pod is in, and the percentage of its startup time that has
+    /// elapsed. Returns `None` once the pod is running.
     #[must_use]
     pub fn progress(&self, now: Millis) -> Option<(Phase, u64)> {
         let phase = if now >= self.running {
@@ -58,9 +58,10 @@ impl Startup {
 /// A pod that has been in the warm pool.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PoolMember {
-    /// Its place in the pool, from 0. A replacement takes the place of the pod that has left.
+    /// The pod's position in the pool, from 0. A replacement gets the slot of the pod that it
+    /// replaces.
     pub slot: usize,
-    /// Its startup.
+    /// The pod's name and startup times.
     pub pod: Startup,
 }
 
@@ -69,9 +70,9 @@ pub struct PoolMember {
 pub struct Session {
     /// The user.
     pub arrival: Arrival,
-    /// When the user got a pod, which may still have had to start.
+    /// When a pod was assigned to the user. The pod was not necessarily running yet.
     pub assigned: Millis,
-    /// That pod.
+    /// The pod that was assigned to the user.
     pub pod: Startup,
     /// The [slot](PoolMember::slot) that the pod came from, or `None` after a cold start.
     pub slot: Option<usize>,
@@ -95,7 +96,7 @@ pub enum Delay {
 }
 
 impl Session {
-    /// Returns what decides the length of the user's wait.
+    /// Returns the main cause of the user's wait.
     #[must_use]
     pub fn delay(&self) -> Delay {
         match self.slot {

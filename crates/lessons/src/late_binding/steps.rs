@@ -165,7 +165,7 @@ impl GuideRun {
 }
 
 impl Scenario for GuideRun {
-    /// Skips a stage instead of any other or, if it is skipped, performs it again.
+    /// Selects the one stage to skip. Selecting the stage that is already skipped restores it.
     type Action = Omission;
     type Discovery = Omission;
 

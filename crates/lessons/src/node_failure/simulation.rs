@@ -158,8 +158,9 @@ impl Simulation {
         waits
     }
 
-    /// Returns the times worth seeing, counted from the failure: the fix, and whenever the pod starts
-    /// to wait for something else. If the last wait never ends, the last time is [`END`].
+    /// Returns the times of the playback's events, counted from the failure: the time of the fix,
+    /// and each time at which the pod's wait reason changes. If the last wait never ends, the last
+    /// time is [`END`].
     #[must_use]
     pub fn events(&self) -> Vec<Millis> {
         let waits = self.waits();

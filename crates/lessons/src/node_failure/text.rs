@@ -85,7 +85,8 @@ texts! {
 }
 
 texts! {
-    /// Something to discover, with its hint. `{control}` is the label of the next control to click.
+    /// An idea that a figure is meant to show. Its text is the hint that leads to it, in which
+    /// `{control}` is the label of the next control to click.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Discovery {
         Guess:
@@ -348,7 +349,8 @@ pub fn risk_label(result: &FixResult) -> Label {
     }
 }
 
-/// Returns the command that forces a fix, after a prompt and with the condition for running it.
+/// Returns the `kubectl` command for a fix, after a shell prompt and below a comment that warns
+/// that node-a must be powered off. Returns `None` for a fix that has no command.
 #[must_use]
 pub fn command(fix: Fix, pod: &str, lang: Lang) -> Option<String> {
     let arguments = match fix {

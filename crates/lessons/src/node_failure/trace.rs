@@ -94,7 +94,7 @@ pub enum WaitReason {
 }
 
 impl WaitReason {
-    /// Returns whether any pod waits for this while it starts, for a few seconds.
+    /// Returns whether this is one of the waits of a normal pod start, which last a few seconds.
     #[must_use]
     pub const fn is_part_of_start(self) -> bool {
         use Rule::{

@@ -1,5 +1,6 @@
-//! The `unreachable` figure: two clusters that kubectl cannot tell apart. In one, node-a is off. In
-//! the other, it is only cut off from the control plane.
+//! The `unreachable` figure: two clusters that kubectl cannot tell apart. In one, node-a is powered
+//! off. In the other, it is only partitioned from the control plane. The reader can *force the
+//! move* of the pod to node-b, by adding the `out-of-service` taint to node-a.
 
 use crate::Verdict;
 use crate::permalink::{self, LinkError};
@@ -23,16 +24,16 @@ pub const FAILED_NODE: NodeId = NodeId::from_index(0);
 /// Something that the reader does to one of the clusters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum UserAction {
-    /// Switches node-a off from outside Kubernetes, unless the move has been forced.
+    /// Powers off node-a from outside Kubernetes. It has no effect after [`UserAction::Force`].
     PowerOff,
     /// Adds the `out-of-service` taint to node-a, and waits for the pod to move.
     Force,
 }
 
-/// A step, and the failure of the cluster that it is taken in.
+/// An action, and the cluster to which it applies. Each cluster is identified by its failure.
 pub type Click = (Failure, UserAction);
 
-/// What there is to see in a cluster at one time. The arrays are for node-a and node-b.
+/// The state that the figure draws for a cluster at one time. The arrays are for node-a and node-b.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Frame {
     /// Whether the volume is attached.
@@ -44,7 +45,7 @@ pub struct Frame {
 }
 
 impl Frame {
-    /// Returns what there is to see in `world`.
+    /// Returns the frame that shows `world`.
     #[must_use]
     pub fn new(world: &World) -> Frame {
         let nodes = [0, 1].map(NodeId::from_index);
@@ -76,13 +77,13 @@ pub struct Cluster {
     pub world: World,
     /// Everything that has happened since the failure.
     pub events: Vec<Event>,
-    /// The stages of the forced move with their times since the failure, starting just before it.
-    /// It is empty until the reader forces one.
+    /// The frames of the forced move, each with its time since the failure. The first is the state
+    /// just before the taint. The list is empty until the reader forces the move.
     pub frames: Vec<(Millis, Frame)>,
 }
 
 impl Cluster {
-    /// Returns a cluster ten minutes after the failure, after those `clicks` that belong to it.
+    /// Returns the cluster ten minutes after `failure`, and applies the `clicks` for that cluster.
     #[must_use]
     pub fn after(failure: Failure, clicks: &[Click]) -> Cluster {
         let outage = Outage::new(Workload::StatefulSet, failure, Fix::Wait);
@@ -196,7 +197,7 @@ texts! {
 }
 
 texts! {
-    /// Something to discover, with its hint.
+    /// An idea that the figure is meant to show. Its text is the hint that leads to it.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Discovery {
         First:

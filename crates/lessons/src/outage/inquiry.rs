@@ -1,5 +1,6 @@
 //! The `outage` figure: two shops, of which only the one with the alarming dashboard takes orders.
-//! The reader bets on one, and then looks for the part that broke the other.
+//! The reader guesses which shop works by sending it an order, and then looks for the failed part
+//! in the cluster of the broken shop.
 
 use super::request_path::Run;
 use super::shop::{Part, Status};
@@ -31,7 +32,7 @@ impl Shop {
     /// Both shops.
     pub const ALL: [Shop; 2] = [Shop::First, Shop::Second];
 
-    /// Simulates the failure in its cluster, and returns the result.
+    /// Simulates the failure in this shop's cluster, and returns the resulting state.
     #[must_use]
     pub fn status(self) -> Status {
         let failed: &[Part] = match self {
@@ -54,7 +55,7 @@ pub enum Click {
 /// What the reader has tried. Nothing in the clusters changes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Inquiry {
-    /// Each click once, with the latest at the end.
+    /// The distinct clicks, with the most recent last.
     clicks: Vec<Click>,
 }
 
@@ -77,7 +78,8 @@ impl Inquiry {
         self.clicks.contains(&click)
     }
 
-    /// Returns an order that the reader has yet to send. The search begins once there is none.
+    /// Returns the click that sends an order to a shop that the reader has not tried yet. Once both
+    /// shops have been tried, this is `None`, and the figure lets the reader inspect the [`PATH`].
     #[must_use]
     pub fn untried_order(&self) -> Option<Click> {
         let mut orders = Shop::ALL.into_iter().map(Click::Order);

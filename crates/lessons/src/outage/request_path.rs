@@ -1,9 +1,9 @@
 //! The `request-path` figure: the [`shop`] keeps running while the reader switches its parts off
 //! and on.
 //!
-//! The figure moves in [`Tick`]s, in each of which it draws one order and one `kubectl apply`. A
-//! click simulates everything that follows from it, and the next click interrupts that at the tick
-//! that is on screen.
+//! The figure advances in [`Tick`]s, and draws one order and one `kubectl apply` in each. A click
+//! simulates all the ticks that follow from it. The next click takes effect at the tick that is on
+//! screen, and replaces the ticks after it.
 
 use super::shop::{self, Part, Status};
 use super::simulation::{Checkpoint, Simulation, TimedEvent};
@@ -16,8 +16,8 @@ use tsunagu_model::time::Millis;
 /// The figure's name in permalinks.
 pub const SLUG: &str = "request-path";
 
-/// How long the reader sees each tick. The simulated time of a tick is the same, unless the cluster
-/// is waiting for a timer.
+/// The playback time of each tick. A tick also covers this much simulated time, except that it is
+/// fast-forwarded while the cluster waits for a timer.
 pub const TICK: Millis = Millis(600);
 /// The number of ticks for which the shop keeps running after the last change.
 const FINAL_TICKS: u64 = 25;
@@ -93,7 +93,8 @@ impl Default for Run {
 }
 
 impl Run {
-    /// Returns the shop after switching each of these parts, and waiting for the result each time.
+    /// Returns the shop after toggling each of these parts, and letting the cluster settle each
+    /// time.
     #[must_use]
     pub fn after(parts: &[Part]) -> Run {
         let mut run = Run::default();
@@ -103,7 +104,7 @@ impl Run {
         run
     }
 
-    /// Returns the click on a part after the last tick.
+    /// Returns a click that toggles `part` at the last tick, when the cluster has settled.
     #[must_use]
     pub fn click_at_end(&self, part: Part) -> Click {
         let tick = self.ticks.len() - 1;

@@ -77,11 +77,12 @@ impl Part {
     }
 }
 
-/// What a pod of the shop is doing, in order from the farthest from taking orders to the closest.
+/// The state of a pod of the shop. The variants are ordered by how close the pod is to serving
+/// orders, so [`PodState::Ready`] is the greatest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum PodState {
-    /// Its process has stopped, and Kubernetes has given up on it.
+    /// Its process has stopped, and the pod is marked for deletion.
     Evicted,
     /// Its process has stopped, or its node has no power.
     Stopped,
@@ -100,7 +101,7 @@ pub struct ShopPod {
     pub name: Name,
     /// What the pod is doing.
     pub state: PodState,
-    /// Whether the API lists its node as ready. That lags behind a failure.
+    /// Whether the API lists the pod's node as Ready. This status lags behind a node failure.
     pub is_node_ready: bool,
 }
 
@@ -111,7 +112,8 @@ pub struct Status {
     is_on: [bool; Part::ALL.len()],
     /// Whether each of [`Part::MEMBERS`] belongs to a majority that has a leader.
     in_quorum: [bool; 3],
-    /// The pod on each of [`Part::NODES`]. Of several, this is the closest to taking orders.
+    /// The pod on each of [`Part::NODES`]. If a node has several, this is the one with the greatest
+    /// [`PodState`].
     pub pods: [Option<ShopPod>; 2],
     /// Whether the API lists a pod of the shop as ready.
     pub is_pod_ready: bool,
@@ -167,7 +169,8 @@ impl Status {
         self.availability == Availability::All
     }
 
-    /// Returns the pod that is closest to taking orders, and its node.
+    /// Returns the pod with the greatest [`PodState`], which is the closest to serving orders, and
+    /// its node.
     #[must_use]
     pub fn pod(&self) -> Option<(Part, &ShopPod)> {
         let nodes = Part::NODES.into_iter().zip(&self.pods);

@@ -43,7 +43,8 @@ texts! {
 }
 
 texts! {
-    /// Something to discover, with its hint. `{control}` is the label of the next control to click.
+    /// An idea that a figure is meant to show. Its text is the hint that leads to it, in which
+    /// `{control}` is the label of the next control to click.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Discovery {
         ExactSize:

@@ -83,8 +83,8 @@ pub enum Outcome {
     Committed(Commit),
     /// The click was rejected.
     Rejected(Click, Rejection),
-    /// The click went to a member that has no leader that can commit yet, in the middle of a
-    /// failover.
+    /// The write or leadership transfer cannot complete, because a failover is in progress and the
+    /// member that received it has no leader that can commit.
     Stalled(Click),
     /// The VPN was cut, and the leader kept its quorum.
     LeaderKept,

@@ -39,7 +39,7 @@ const PLACEMENT: PlacementSpec = PlacementSpec {
     links: &[("site-a", "site-b", &["vpn"])],
 };
 
-/// A stage on the way to the result.
+/// A stage of the playback, from the failure of the leader to the result of the election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stage {
     /// The leader has stopped, and no follower has timed out yet.
@@ -48,7 +48,7 @@ pub enum Stage {
     Election,
     /// m2 has timed out again before the answer came.
     Retry,
-    /// It goes on like this.
+    /// The final state: there is a leader or, if the VPN is too slow, elections keep failing.
     Result,
 }
 
@@ -95,7 +95,8 @@ impl SlowVpn {
         world
     }
 
-    /// Returns the network latency of a commit, which is also that of the deciding vote.
+    /// Returns the network latency of a commit. The vote that decides an election takes equally
+    /// long.
     #[must_use]
     pub fn latency(self) -> Millis {
         let world = self.world();
@@ -105,7 +106,7 @@ impl SlowVpn {
             .unwrap_or_default()
     }
 
-    /// Returns how well elections work.
+    /// Returns the margin that the default election timeout leaves over [`SlowVpn::latency`].
     #[must_use]
     pub fn margin(self) -> LinkMargin {
         Settings::default().timers.margin(self.latency())
@@ -185,7 +186,7 @@ impl SlowVpn {
             .ok_or(LinkError::InvalidState)
     }
 
-    /// Returns what happens in a stage.
+    /// Returns the verdict that describes a stage.
     #[must_use]
     pub fn verdict(self, stage: Stage, lang: Lang) -> Verdict {
         let text = match stage {
@@ -263,7 +264,7 @@ texts! {
 }
 
 texts! {
-    /// Something to discover, with the hint for the click that shows it.
+    /// An idea that the figure is meant to show. Its text is the hint that leads to it.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Discovery {
         Local:

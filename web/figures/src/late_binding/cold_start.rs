@@ -66,8 +66,8 @@ impl State for Rc<Comparison> {
         self.warm.sessions.iter().any(|it| it.delay() == delay)
     }
 
-    /// The time of a hint's click is only what the tests of the hints use. A reader's click has
-    /// the time on the clock.
+    /// Returns the hint for a discovery. Only tests use the arrival time in the hint's click,
+    /// because a reader's click gets the current time of the clock.
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Arrival>> {
         let sessions = &self.warm.sessions;
         let at = match discovery {

@@ -76,7 +76,8 @@ impl Drawn for HostMount {
         }
     }
 
-    /// A mount travels from the volume toward the pod, and a deletion the other way.
+    /// Animates a mount from the volume toward the pod, and a deletion from the pod toward the
+    /// volume.
     fn motion(&self) -> Vec<Cue> {
         const TRIP: u32 = 900;
         let route = [".file-disk", ".host .mount", ".sandbox .mount"].map(String::from);

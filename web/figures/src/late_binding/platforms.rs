@@ -25,8 +25,8 @@ fn visible_users(comparison: &Comparison, now: Millis) -> Range<usize> {
     count.saturating_sub(VISIBLE_USERS)..count
 }
 
-/// Returns the cues in which a warm pod travels from the pool to its user, and a user's volume into
-/// their pod. Both take milliseconds, so they are shown more slowly than the clock runs.
+/// Returns the animation cues that move a warm pod from the pool to its user, and a user's volume
+/// into their pod. Both steps take only milliseconds, so their animation is slower than the clock.
 pub(super) fn cues(comparison: &Comparison, clock: &Clock) -> Vec<Cue> {
     const TRIP: u32 = 450;
     let mut cues = Vec::new();

@@ -49,7 +49,7 @@ pub(super) struct Scene<S: Scenario + 'static> {
     pub(super) opening: &'static [S::Action],
     /// The actions that have a control.
     pub(super) controls: &'static [S::Action],
-    /// What there is to discover, in the order in which it is taught.
+    /// The ideas that the figure is meant to show, in the order in which the hints teach them.
     pub(super) discoveries: &'static [S::Discovery],
     /// Returns the sentence that sums up the figure.
     pub(super) takeaway: fn(Lang) -> &'static str,
@@ -69,7 +69,7 @@ impl<S: Drawn> Scene<S> {
 #[derive(Clone)]
 pub(super) struct Session<S: Drawn> {
     scene: Scene<S>,
-    /// All actions, including those of the opening.
+    /// All actions, including the scene's `opening` actions.
     actions: Vec<S::Action>,
     pub(super) scenario: S,
 }

@@ -14,7 +14,7 @@ use yew::prelude::*;
 pub(super) struct FixesProps {
     /// The display language.
     pub(super) lang: Lang,
-    /// The figure. A small one shows only the results of the fixes that the reader has `tried`.
+    /// The scene. Except in [`Scene::Full`], only the fixes in `tried` show their results.
     pub(super) scene: Scene,
     pub(super) tried: Vec<Fix>,
     /// The result of each fix.

@@ -38,7 +38,7 @@ pub(super) struct PictureProps {
     pub(super) simulation: Rc<Simulation>,
     /// The time on the clock, or `None` to hide what happens after the failure.
     pub(super) now: Option<Millis>,
-    /// Whether nothing changes after that time, so that the bars go on to the end.
+    /// Whether nothing changes after `now`, so that the bars extend to the end of the timeline.
     pub(super) is_over: bool,
     /// Whether to draw the handle that moves the time of the fix.
     pub(super) has_marker: bool,

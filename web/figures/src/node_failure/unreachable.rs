@@ -1,5 +1,6 @@
-//! The `unreachable` figure: a node that is off and one that is cut off look the same in kubectl.
-//! The reader bets on one before the machines are uncovered.
+//! The `unreachable` figure: a powered-off node and a partitioned node look the same in kubectl.
+//! The reader picks the cluster in which to force the pod to move, and only then does the figure
+//! reveal the real state of the machines.
 
 use crate::figure::clock::Clock;
 use crate::figure::motion::Cue;
@@ -147,8 +148,8 @@ fn frame(cluster: &Cluster, playback: Option<&Clock>) -> Frame {
     }
 }
 
-/// Returns the file of a cluster during `playback`, or in the end. Both pods have the same name, so
-/// they sign with that of their node.
+/// Returns the file of orders on a cluster's volume, at the position of `playback` or else at the
+/// end. Both pods have the same name, so each line is labeled with the name of its writer's node.
 pub(crate) fn orders(cluster: &Cluster, playback: Option<&Clock>) -> Orders {
     let [old, new] = [0, 1].map(|node| (Writer(node), NODES[node].0));
     let mut orders = Orders::default();

@@ -22,7 +22,8 @@ type Point = (u16, u16);
 /// The height of the drawing, in sixteenths of a rem.
 const HEIGHT: u16 = 398;
 
-/// The color of the orders: of their wires, their tokens and their lines on the disk.
+/// The color in which orders are drawn: their wires, the tokens that move along those wires, and
+/// their lines on the disk.
 pub(super) const ORDERS: Writer = Writer(0);
 
 /// What travels along a wire.
@@ -105,9 +106,9 @@ const WIRES: [Wire; 11] = {
 enum Traffic {
     /// No request takes the wire.
     Idle,
-    /// Requests get past its end.
+    /// Requests get past the part at the end of the wire.
     Flowing,
-    /// Requests fail at its end.
+    /// Requests fail at the part at the end of the wire.
     Blocked,
 }
 

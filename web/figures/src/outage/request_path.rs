@@ -68,7 +68,7 @@ impl State for Rc<Run> {
         Some(Hint::click(self.click_at_end(part), text))
     }
 
-    /// Each tick is an event. Before the first click, the clock stands at its start.
+    /// Returns a clock with one event per tick. Before the first click, it is paused at its start.
     fn clock(&self) -> Option<Clock> {
         let times = Vec::from_iter(self.ticks().iter().map(|tick| tick.elapsed));
         let clock = Clock::new(&times, |_| TICK.0 as u32).settling_on(self.settled_tick());

@@ -1,4 +1,5 @@
-//! The `majority` figure: one thing fails at a time, and `kubectl apply` works or does not.
+//! The `majority` figure: one failure domain fails at a time, and the figure shows whether
+//! `kubectl apply` still works.
 
 use super::{ClickTarget, FailurePicture, failed_write};
 use crate::figure::{Context, Figure, Hint, State, View, failure_props, figure, screen};
@@ -18,7 +19,7 @@ pub const FIGURE: Figure = figure!(SLUG, Label::Title, SingleFailure::default())
 const APPLIED: &str = "$ kubectl apply -f app.yaml\ndeployment.apps/shop configured";
 
 impl State for SingleFailure {
-    /// The domain to fail instead of the current one, or `None` to repair that.
+    /// The domain to fail instead of the currently failed one, or `None` to repair the failure.
     type Click = Option<DomainId>;
     type Discovery = Discovery;
 

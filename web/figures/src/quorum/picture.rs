@@ -100,7 +100,7 @@ impl Badge {
         }
     }
 
-    /// Renders a member that is not a control.
+    /// Renders a member that cannot be clicked.
     pub(super) fn voter(self, name: &AttrValue, lang: Lang) -> Html {
         html! {
             <div class="voter" data-term="member" data-member={name} data-state={self.state}>

@@ -31,7 +31,7 @@ fn played(time: Millis) -> u32 {
     2 * time.0 as u32
 }
 
-/// The use of a control.
+/// An action on one of the figure's controls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Click {
     /// Moves the slider to this position.

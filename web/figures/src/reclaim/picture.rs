@@ -174,7 +174,7 @@ fn label(world: &World, action: UserAction) -> Label {
     }
 }
 
-/// Returns the file on a PV.
+/// Returns the file of orders that the figure draws on a PV. It is empty if the PV has no data.
 pub(crate) fn orders(world: &World, volume: VolumeId) -> Orders {
     if world.contents(volume).is_empty() {
         Orders::default()
@@ -183,8 +183,9 @@ pub(crate) fn orders(world: &World, volume: VolumeId) -> Orders {
     }
 }
 
-/// Returns the cues for a click that has taken the data from one location to another. The deletion
-/// of the PVC travels to its PV, and either destroys it or bounces off.
+/// Returns the animation cues for a click that changed the data's location from `before` to
+/// `after`. A token for the PVC's deletion travels to the PV, and either destroys the PV or bounces
+/// off it.
 pub(super) fn cues(before: DataLocation, after: DataLocation) -> Vec<Cue> {
     const TRIP: u32 = 600;
     const DISK: &str = "[data-volume=pv-1] .file-disk";

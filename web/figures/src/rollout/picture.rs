@@ -84,8 +84,9 @@ fn writers(frame: &Frame) -> impl Iterator<Item = &PodView> {
     pods.filter(|pod| pod.status == PodStatus::Running || frame.health == Health::TwoWriters)
 }
 
-/// Returns the file, to which each pod adds a line in every beat in which it can write. Two pods
-/// share one filesystem here, so their lines alternate, but stay intact.
+/// Returns the file of orders on the volume, at the clock's position. Each pod that can write
+/// appends one line per `BEAT` of playback. Two pods share one filesystem here, so their lines
+/// alternate, but stay intact.
 pub(crate) fn orders(run: &Run, clock: &Clock, has_own_names: bool) -> Orders {
     let mut orders = Orders::default();
     // The file has three lines from before the update, wherever the clock stands.

@@ -243,8 +243,9 @@ fn pv_binding(scene: pv_binding::Scene, clicks: &[pv_binding::UserAction]) -> Te
     terminal
 }
 
-/// Returns the terminal of a cluster at the end of its outage, if it has one. Without a leader,
-/// `kubectl` gets no response, so only etcd can be queried.
+/// Returns the terminal of a cluster at the end of its outage, or of the healthy cluster if no
+/// outage was simulated. If etcd has no leader, `kubectl` gets no response, so only etcd can be
+/// queried.
 #[must_use]
 pub fn during_outage(world: &outage::World) -> Terminal {
     let Some(report) = world.report() else {

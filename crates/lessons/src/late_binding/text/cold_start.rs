@@ -50,7 +50,7 @@ texts! {
 }
 
 texts! {
-    /// Something to discover, with its hint.
+    /// An idea that the figure is meant to show. Its text is the hint that leads to it.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Discovery {
         WarmStart:
@@ -130,7 +130,7 @@ pub fn estimate(wait: Millis, lang: Lang) -> String {
     fill(Count::Seconds.text(lang), &[("seconds", &seconds)])
 }
 
-/// Returns how the latest user who has arrived by `now` fares on both platforms.
+/// Returns the verdict that compares the two platforms for the last user who has arrived by `now`.
 #[must_use]
 pub fn verdict(comparison: &Comparison, now: Millis, lang: Lang) -> Verdict {
     let users = comparison.users_by(now);

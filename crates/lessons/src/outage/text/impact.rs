@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::template::fill;
 
-/// Returns whether the Kubernetes API and the apps work at the end of an outage.
+/// Describes whether the Kubernetes API and the apps work at the end of an outage.
 #[must_use]
 pub fn impact(layout: &Layout, report: &OutageReport, lang: Lang) -> String {
     Impact {

@@ -39,7 +39,7 @@ texts! {
 }
 
 texts! {
-    /// Something to discover, with its hint.
+    /// An idea that the figure is meant to show. Its text is the hint that leads to it.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Discovery {
         First:
@@ -110,7 +110,7 @@ pub fn part(part: Part, lang: Lang) -> (&'static str, &'static str) {
     }
 }
 
-/// Returns what the latest click, if any, has revealed.
+/// Returns the verdict on the reader's latest click, or the opening text if there is none.
 #[must_use]
 pub fn verdict(last: Option<Click>, lang: Lang) -> Verdict {
     let (tone, summary, reason) = match last {

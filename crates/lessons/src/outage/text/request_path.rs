@@ -31,7 +31,7 @@ texts! {
 }
 
 texts! {
-    /// Something to discover, with the hint for the click that shows it.
+    /// An idea that the figure is meant to show. Its text is the hint that leads to it.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Discovery {
         Majority:
@@ -136,13 +136,13 @@ pub fn part(part: Part, lang: Lang) -> &'static str {
     }
 }
 
-/// Returns the hint that a click on `next` leads to a discovery.
+/// Returns the hint for a discovery, which suggests clicking the part `next`.
 #[must_use]
 pub fn hint(discovery: Discovery, next: Part, lang: Lang) -> String {
     fill(discovery.text(lang), &[("part", part(next, lang))])
 }
 
-/// Returns which of the two streams work, and why.
+/// Returns the verdict, which says whether orders and `kubectl apply` succeed, and why.
 #[must_use]
 pub fn verdict(status: &Status, lang: Lang) -> Verdict {
     let (tone, summary) = match (status.is_served(), status.has_api()) {

@@ -25,7 +25,7 @@ texts! {
 }
 
 texts! {
-    /// Something to discover, with the hint for the click that shows it.
+    /// An idea that the figure is meant to show. Its text is the hint for the click that shows it.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Discovery {
         LocalCommit:
