@@ -1,3 +1,5 @@
+// Loads a page's modules. After a failed download, it waits for the reader to try again.
+
 let failedImports = 0;
 
 /** Imports a script. A browser may remember a failure, so the next attempt has another URL. */

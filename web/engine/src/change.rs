@@ -1,4 +1,5 @@
-//! Applies a [`Change`] to the session: adds inputs to it, or goes to another of its moments.
+//! Applies a [`Change`] to the session: adds inputs to it, or moves to another point in its
+//! history.
 
 use crate::view;
 use tsunagu_model::time::Millis;

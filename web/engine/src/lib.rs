@@ -28,7 +28,7 @@ const MESSAGE_LENGTH: usize = 2_000;
 
 /// The session of one page.
 pub struct Engine {
-    /// The work, or why its challenge has not started.
+    /// The open workspace, or why the challenge could not be started.
     workspace: Result<Workspace, Refusal>,
     /// The challenge file, if a link has to carry it.
     source: Option<Rc<str>>,
@@ -48,8 +48,8 @@ impl Default for Engine {
 }
 
 impl Engine {
-    /// Carries out a request, and calls `on_stage` for each [`Reply::Stage`]. A `jq` filter can
-    /// keep it from returning.
+    /// Carries out a request, and calls `on_stage` for each [`Reply::Stage`]. It may never return,
+    /// because a `jq` filter can run forever.
     pub fn respond(&mut self, request: Request, on_stage: impl Fn(usize)) -> Reply {
         self.try_respond(request, on_stage)
             .unwrap_or_else(|Refusal(message)| Reply::Refused(clip(&message, MESSAGE_LENGTH)))

@@ -1,4 +1,4 @@
-//! The module of the web worker, which `web/playground/engine.js` starts.
+//! The WebAssembly module of the web worker, which `web/playground/engine.js` starts.
 
 use gloo::worker::{Bincode, Codec};
 use js_sys::Function;

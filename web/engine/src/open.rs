@@ -1,4 +1,4 @@
-//! Starts a challenge, and replays the work that a link or the page has kept of it.
+//! Starts a challenge, and replays the inputs from a link or from the reader's saved work.
 
 use crate::text::Text;
 use crate::view::{self, clip};
@@ -12,7 +12,7 @@ use tsunagu_protocol::{Drafts, Input, Opening, Permalink, Start, Task, Update};
 
 impl Engine {
     /// Replaces the session. A challenge that does not start is shown as an empty cluster, with its
-    /// error, and every change of it is refused.
+    /// error, and every later change is refused.
     pub(crate) fn open(&mut self, opening: Opening, on_stage: impl Fn(usize)) -> (Task, Update) {
         let lang = Lang::from_tag(&opening.lang);
         let is_preview = matches!(opening.start, Start::Preview(_));
@@ -79,8 +79,8 @@ impl Engine {
     }
 }
 
-/// Returns a built-in challenge after these command lines, for a page that is rendered at build
-/// time.
+/// Starts a built-in challenge, runs `lines` in it, and returns the result, for a page that is
+/// rendered at build time.
 ///
 /// # Panics
 /// If there is no challenge with this name.

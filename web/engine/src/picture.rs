@@ -1,4 +1,5 @@
-//! Describes the cluster for the page to draw. What is normal is left out, so that the rest shows.
+//! Describes the cluster for the page to draw. Normal states are left out, so that unusual ones
+//! stand out.
 //!
 //! A [`Layout`] chooses the objects and their columns, and a [`Painter`] then describes each one.
 
@@ -33,7 +34,7 @@ struct Painter<'a> {
     terminal: &'a Terminal,
     /// The state to draw.
     cluster: &'a Cluster,
-    /// The steps that it is about to take.
+    /// The steps that are drawn as in progress.
     steps: &'a [Step],
     /// What the captions of those steps, and of the others in their sequence, call each pod.
     qualifiers: &'a Qualifiers,
@@ -45,7 +46,7 @@ struct Painter<'a> {
     details: BTreeMap<PodId, PodDetails>,
 }
 
-/// A session, with what all pictures of its last change have in common.
+/// A session, with the data that all pictures of its last change share.
 pub(crate) struct Scene<'a> {
     pub(crate) session: &'a Session,
     /// The files that pods had outside PVs, and have lost.
@@ -60,7 +61,8 @@ impl<'a> Scene<'a> {
         }
     }
 
-    /// Draws a state on the way to the current one, as it takes these steps. It has no switches.
+    /// Draws `cluster`, an intermediate state of the last change, with `steps` in progress. The
+    /// picture has no switches.
     pub(crate) fn draw_step(
         &self,
         cluster: &Cluster,

@@ -9,8 +9,8 @@ use tsunagu_playground::packing::pack;
 use tsunagu_playground::{Challenge, Session, Workspace};
 use tsunagu_protocol::{Input, PackedChallenge, Permalink, Shared};
 
-/// Returns the parts of a link to the unsolved challenge or, `with_steps`, to the current moment.
-/// `source` is the challenge file, if the link has to carry it.
+/// Returns the parts of a link to the unsolved challenge or, if `with_steps` is set, to the current
+/// state. `source` is the challenge file, if the link has to carry it.
 pub(crate) fn link(workspace: &Workspace, source: Option<&Rc<str>>, with_steps: bool) -> Shared {
     let session = workspace.session();
     let mut shared = Shared {
@@ -32,7 +32,7 @@ pub(crate) fn link(workspace: &Workspace, source: Option<&Rc<str>>, with_steps: 
     shared
 }
 
-/// Returns a challenge file that starts at the current moment.
+/// Returns a challenge file that starts from the current state.
 pub(crate) fn make_challenge(workspace: &Workspace) -> Result<String, Refusal> {
     let session = with_all_drafts(workspace)?;
     session.draft_challenge().map_err(Refusal)

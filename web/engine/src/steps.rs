@@ -1,5 +1,6 @@
-//! The steps by which a volume moves: those that a cluster has taken, which become [`frames()`],
-//! and the one that it waits for, which is [`awaited()`].
+//! The steps in the life of a pod and its volumes, such as attach, mount and stop. [`frames()`]
+//! draws the steps that a cluster has taken, and [`awaited()`] names the step that it is waiting
+//! for.
 
 mod awaited;
 mod frames;
@@ -24,9 +25,9 @@ const NAME_LENGTH: usize = 30;
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Verb {
     Provision,
-    /// Finds or provisions a PV for a PVC. It is named only while it is awaited.
+    /// Finds or provisions a PV for a PVC. It appears only as an awaited step, never in a frame.
     Bind,
-    /// Finds a node for a pod. It is named only while it is awaited.
+    /// Finds a node for a pod. It appears only as an awaited step, never in a frame.
     Schedule,
     Attach,
     Mount,

@@ -1,4 +1,7 @@
-//! Makes the view of a session. It is cut to what a page can lay out without a pause.
+//! Builds the view of a session, which the page renders.
+//!
+//! The size of a view is bounded. Commands run in the worker, so laying out a large view is the
+//! only thing that could still block the page.
 
 mod task;
 mod transcript;
@@ -45,7 +48,8 @@ pub(crate) fn update_along(
     }
 }
 
-/// Returns the first completions of a line and the last, whose common prefix is still that of all.
+/// Returns the completions of a line. If there are too many, it keeps the first ones and the last
+/// one, so that their common prefix stays the same.
 pub(crate) fn completions(terminal: &Terminal, line: &str) -> Rc<[String]> {
     let mut words = terminal.complete(line);
     if words.len() > MAX_COMPLETIONS {
@@ -54,7 +58,7 @@ pub(crate) fn completions(terminal: &Terminal, line: &str) -> Rc<[String]> {
     words.into()
 }
 
-/// Cuts a text to a number of characters, and marks the cut.
+/// Truncates a text to `length` characters, and appends `…` if it was longer.
 pub(crate) fn clip(text: &str, length: usize) -> String {
     match text.char_indices().nth(length) {
         Some((end, _)) => format!("{}…", &text[..end]),

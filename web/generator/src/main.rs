@@ -1,6 +1,14 @@
 //! Builds the modules, assets and pages of the [`site`] or the [`embed`].
 //!
-//! xtask runs this program, for the site as Trunk's hook.
+//! Trunk watches the sources, serves the site and reloads the browser, but its own Rust pipeline
+//! allows only one WebAssembly module. A Trunk hook therefore runs this program, through
+//! `xtask/src/web.rs`. For the embed, xtask runs it directly.
+//!
+//! The modules are compiled with the Cargo profile on the command line. For the site, that is
+//! `dev`, or `web` for `trunk build --release`.
+//!
+//! Without Cargo features, the site has only the lessons. The `playground` and `diagnosis` features
+//! add the other pages. `cargo xtask serve` first builds without them, to show the lessons sooner.
 
 #[cfg(feature = "playground")]
 mod embed;

@@ -23,7 +23,7 @@ pub(crate) const APP: App = App {
     start_script: START_SCRIPT,
 };
 
-/// Renders the first screen of a built-in start, or else an empty one.
+/// Renders the first screen of the built-in challenge `name`, or an empty screen for `None`.
 pub(crate) fn screen(name: Option<&str>, is_page: bool, lang: Lang) -> Html {
     let state = name.unwrap_or(EXAMPLE).to_owned();
     // An embed shows any other start because its host has chosen that.

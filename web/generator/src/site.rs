@@ -1,4 +1,5 @@
-//! Everything in the site.
+//! Builds the site. Each [`Page`] is written as static HTML, such as `LANG/LESSON/index.html`, by
+//! filling in the template `index.html` with its content, styles and prerendered figures.
 //!
 //! If `TSUNAGU_SITE_URL` is the URL at which the site will be published, the metadata gets absolute
 //! URLs and a sitemap is written. If `TSUNAGU_REPOSITORY_URL` is the URL of the project's repository

@@ -1,4 +1,5 @@
-//! Compiles WebAssembly modules and generates their JavaScript bindings.
+//! Compiles WebAssembly modules, and generates their JavaScript bindings by calling wasm-bindgen as
+//! a library.
 
 use crate::output::{Output, WORKSPACE_ROOT};
 use anyhow::{Context, Result, ensure};
@@ -17,7 +18,8 @@ pub(crate) struct Module {
     /// A hash of the module and of the options for its bindings.
     pub(crate) hash: u64,
     bytes: Vec<u8>,
-    /// The directory of the bindings. They take seconds, and most edits change few modules.
+    /// The directory in which the bindings are cached. Generating them takes seconds, and most
+    /// edits change few modules.
     cache: PathBuf,
 }
 
@@ -30,8 +32,9 @@ struct Message {
 
 /// Compiles packages with only these features, and returns a module for each binary and `cdylib`.
 ///
-/// Cargo chooses the features of a dependency anew for each selection of packages. Those of the
-/// demo all have the playground, so they get the same features and share one build.
+/// Cargo chooses the features of a dependency anew for each selection of packages. The selections
+/// for the site and for the embed both include the playground's packages, so their dependencies get
+/// the same features and are built only once.
 pub(crate) fn compile(packages: &[&str], features: &str, profile: &str) -> Result<Vec<Module>> {
     let cargo = Command::new(env!("CARGO"))
         .args(["build", "--profile", profile])

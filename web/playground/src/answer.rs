@@ -26,15 +26,17 @@ const WORD_BYTES: usize = 2_000;
 pub(crate) struct AnswerProps {
     pub(crate) lang: Lang,
     pub(crate) question: Rc<str>,
-    /// The commands that have succeeded since.
+    /// The commands that have succeeded since the question was asked.
     pub(crate) later: Vec<String>,
     pub(crate) diagnose: Option<Function>,
     pub(crate) dispatch: Callback<Action>,
 }
 
-/// A click only puts a command at the prompt, since it may need a value or a second thought.
-/// Only the first open step of a fix, and its alternative, can be clicked. A step is open until it has
-/// succeeded or, if it has no command, until the reader has confirmed it.
+/// Renders the answer. A click on a command only puts it at the prompt, since the reader may need
+/// to fill in a value or reconsider.
+///
+/// Only the first unfinished step of a fix, and its alternative, can be clicked. A step is finished
+/// once its command has succeeded or, if it has no command, once the reader has confirmed it.
 #[component]
 pub(crate) fn Answer(props: &AnswerProps) -> Html {
     let lang = props.lang;

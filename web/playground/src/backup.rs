@@ -26,7 +26,8 @@ struct Export {
     items: Items,
 }
 
-/// An import replaces different work at the same key only if the reader then asks for that.
+/// The export and import controls. If imported work differs from the saved work with the same key,
+/// it replaces the saved work only after the reader confirms.
 #[component]
 pub(crate) fn Backup(
     PaneProps {
@@ -110,7 +111,7 @@ fn known(items: Items) -> impl Iterator<Item = (String, String)> {
     })
 }
 
-/// Has the browser save a text as a file.
+/// Makes the browser download `text` as a file.
 pub(crate) fn download(name: &str, text: &str) -> Option<()> {
     let (url, link) = (
         ObjectUrl::from(Blob::new(text)),

@@ -1,4 +1,5 @@
-//! The built-in challenges in their units, those that the reader has received, and their own.
+//! The list of challenges: the built-in ones by unit, those that the reader has received, and those
+//! that the reader has written.
 
 use crate::backup::{Backup, Upload};
 use crate::state::{Action, Panel};
@@ -91,7 +92,8 @@ fn own(pane: &PaneProps, saved: &[(Work, String)]) -> Html {
     }
 }
 
-/// Renders a control that opens a permalink. On the site it is a link, so that Back returns.
+/// Renders a control that opens a permalink. On the site it is a link, so that the browser's Back
+/// button works.
 pub(crate) fn link(
     PaneProps {
         state, dispatch, ..

@@ -1,4 +1,7 @@
 //! The editor: a tab for each file, and a text area that CodeMirror replaces once it is in view.
+//!
+//! Every edit in the text area is an action for the reducer. CodeMirror only enhances the text
+//! area, so the Rust code is the same without it.
 
 mod code_mirror;
 mod tabs;
@@ -28,7 +31,7 @@ const DEFAULT_FILE: &str = "app.yaml";
 struct OpenFile {
     name: String,
     text: Rc<str>,
-    /// Whether it is the author's challenge.
+    /// Whether the file is the challenge file that an author is writing.
     is_source: bool,
 }
 
@@ -70,7 +73,7 @@ impl OpenFile {
     }
 }
 
-/// While it is folded, a wide screen shows only its tabs.
+/// The editor pane. While it is folded, a wide screen shows only its tabs.
 #[component]
 pub(crate) fn Editor(pane: &PaneProps) -> Html {
     let PaneProps {

@@ -41,7 +41,7 @@ pub(crate) fn Headline(pane: &PaneProps) -> Html {
     }
 }
 
-/// Returns what there is to say, if anything.
+/// Returns the headline for this state, if there is one.
 pub(crate) fn message(state: &State) -> Option<Message<'_>> {
     let progress = state.progress();
     let (title, detail, button) = if let Some(loss) = &progress.loss {

@@ -8,7 +8,7 @@ use tsunagu_protocol::{Permalink, Progress, page_file};
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-/// Keeps the title and the address of a page of the site those of the open challenge.
+/// On a page of the site, keeps the document's title and URL in sync with the open challenge.
 #[hook]
 pub(crate) fn use_address(state: &ByAddress<State>) {
     let state = state.clone();
@@ -35,7 +35,8 @@ fn update_address(state: &State) -> Option<()> {
         .ok()
 }
 
-/// Sends `ready` once to each listener, and then `step` or `error` whenever that changes.
+/// Sends `ready` once to each listener, and then a `step` or `error` event whenever the contents of
+/// that event change.
 #[hook]
 pub(crate) fn use_events(state: &State) {
     let (listener, event) = (state.props.on_event.clone(), event(state));

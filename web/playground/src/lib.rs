@@ -1,6 +1,12 @@
 //! The playground: the task, the picture, the terminal and the editor of one challenge.
 //!
-//! `state` is a pure reducer, `store` carries out its effects, and `workbench` renders it.
+//! Every action goes through the pure reducer in `state`, which returns effects. `store` carries
+//! them out, and `workbench` renders the state.
+//!
+//! On the site, the prerendered first screen stays until this module and the engine, which download
+//! together, have both arrived. Input to that screen is recorded, and is replayed on whatever then
+//! opens. Since that may be saved work or a link, the prerendered screen has no controls that
+//! rewind.
 
 mod answer;
 mod backup;
@@ -35,7 +41,7 @@ use web_sys::{Element, HtmlTextAreaElement};
 use workbench::Workbench;
 use yew::prelude::*;
 
-/// The CSS, which must follow that of the figures.
+/// The playground's CSS, which must come after the CSS of the figures.
 pub const STYLE: &str = concat!(
     include_str!("playground.css"),
     include_str!("picture.css"),
@@ -71,10 +77,11 @@ pub struct PlaygroundProps {
     /// Returns a promise of the module `web/playground/editor/editor.js`. Without it, the editor is a text area.
     #[prop_or_default]
     pub load_editor: Option<Function>,
-    /// Returns a promise of a new worker, as `web/playground/engine.js` does. Only prerendering does without it.
+    /// Returns a promise of a new worker, as `web/playground/engine.js` does. It is `None` only
+    /// when prerendering.
     #[prop_or_default]
     pub start_engine: Option<Function>,
-    /// Whether it fills a page of the site, whose URL fragment selects the challenge.
+    /// Whether the playground fills a page of the site, whose URL fragment selects the challenge.
     #[prop_or_default]
     pub is_page: bool,
     /// Called with the JSON of each event in `tsunagu.d.ts`.
@@ -87,7 +94,8 @@ pub struct PlaygroundProps {
 struct PaneProps {
     /// The state to render.
     state: ByAddress<State>,
-    /// Returns the current state. That is newer if a key has come in during a slow render.
+    /// Returns the current state, which is newer than `state` if a key was pressed during a slow
+    /// render.
     latest: Callback<(), Rc<State>>,
     dispatch: Callback<Action>,
 }
@@ -150,8 +158,8 @@ pub fn showcase(view: &Rc<View>, lang: Lang) -> Html {
     }
 }
 
-/// Renders the first screen at build time. Without what the engine sends on opening, it has only the
-/// frame and the prompt.
+/// Renders the first screen at build time. `opened` is the engine's reply to opening the challenge.
+/// Without it, the screen has only the frame and the prompt.
 pub fn prerender(props: &PlaygroundProps, opened: Option<(Task, Update)>) -> Html {
     let state = Rc::new(State::prerendered(props, opened));
     let pane = PaneProps {

@@ -22,7 +22,7 @@ pub(crate) struct ShareProps {
     pub(crate) shared: Rc<Shared>,
 }
 
-/// Copies the link at once, unless there is something to warn of.
+/// The panel that shares a link. It copies the link at once, unless it has a warning to show first.
 #[component]
 pub(crate) fn Share(
     ShareProps {

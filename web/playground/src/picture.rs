@@ -1,7 +1,11 @@
 //! The cluster, drawn as in the figures: the volumes above, and the nodes with their pods below. A
-//! line leads from a disk to each node to which it is attached, and a mount on from there to the pod.
+//! line leads from a disk to each node to which it is attached, and a second line, for the mount,
+//! leads from the node to the pod.
 //!
 //! Both rows have columns of equal width, so the lines are placed without measuring anything.
+//!
+//! The engine chooses the objects. To fit the pane, `layout` leaves out columns and `fit` scales
+//! the drawing.
 
 mod canvas;
 mod fit;
@@ -29,9 +33,9 @@ const COLUMN_WIDTH: f64 = 8.66;
 pub(crate) struct PictureProps {
     pub(crate) lang: Lang,
     pub(crate) view: ByAddress<View>,
-    /// Its frame, if it shows one, is drawn in place of the view's picture.
+    /// If the playback is at a frame, that frame is drawn in place of the view's picture.
     pub(crate) playback: Playback,
-    /// Without it, the picture has no controls.
+    /// If `None`, the picture has no controls.
     #[prop_or_default]
     pub(crate) dispatch: Option<Callback<Action>>,
 }

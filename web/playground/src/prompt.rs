@@ -1,4 +1,5 @@
-//! The prompt: a text area with its history, its completion and what it offers.
+//! The prompt: a text area with history, completion and suggested commands. Every edit in it is an
+//! action for the reducer.
 
 mod keys;
 mod offers;
@@ -95,7 +96,8 @@ fn next_command(state: &State) -> Option<&str> {
     quoted_commands(state.instruction().filter(|_| is_current)?).next()
 }
 
-/// Says where Tab leads from the empty prompt, if that is the way on.
+/// Returns the placeholder of the empty prompt, which names the command or the button that Tab
+/// leads to. Returns `None` if there is no such next step.
 pub(crate) fn placeholder(state: &State) -> Option<String> {
     let button = || Some(headline::message(state)?.button?.0);
     let next = next_command(state).or_else(button)?;

@@ -29,7 +29,7 @@ pub(crate) fn prose(
     })
 }
 
-/// Renders a command as a button for an action on it.
+/// Renders a command as a button, which dispatches `action` with that command.
 pub(crate) fn command(
     line: &str,
     action: fn(String) -> Action,

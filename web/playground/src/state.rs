@@ -1,4 +1,4 @@
-//! The state of the page: the reader's work, the engine's last view, and the requests in between.
+//! The state of the page: the reader's work, the engine's last view, and the pending requests.
 //!
 //! [`State::update`] is the reducer. It reads only from a [`Browser`], and returns what is to be
 //! done as [`Effect`]s, so its tests need no page.
@@ -33,7 +33,7 @@ pub(crate) const SOURCE: &str = "challenge.yaml";
 /// How long the engine may take before the reader suspects that it is stuck, in milliseconds.
 const PATIENCE: u32 = 2_000;
 
-/// What a narrow screen shows above the prompt.
+/// The pane that a narrow screen shows above the prompt.
 #[derive(Clone, Copy, Debug, Default, PartialEq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Pane {
@@ -43,7 +43,7 @@ pub(crate) enum Pane {
     Terminal,
 }
 
-/// What a button opens.
+/// A panel that a button opens.
 #[derive(Clone, Copy, PartialEq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum Panel {
@@ -61,7 +61,8 @@ pub(crate) enum Field {
     Editor,
 }
 
-/// What is open and chosen. Each challenge starts with the default.
+/// The state of the user interface, such as the open panel and file. Each challenge starts with the
+/// default.
 #[derive(Clone, Default)]
 pub(crate) struct Screen {
     pub(crate) panel: Option<Panel>,
@@ -72,7 +73,7 @@ pub(crate) struct Screen {
     pub(crate) file: Option<String>,
     /// The commands for the object that was clicked in the picture.
     pub(crate) offers: Rc<[String]>,
-    /// The field that is to take the keyboard focus, until it has.
+    /// The field that should get the keyboard focus. It is cleared once the field has the focus.
     pub(crate) focus: Option<Field>,
     /// What a screen reader is to be told.
     news: News,
@@ -86,14 +87,15 @@ pub(crate) struct State {
     pub(crate) queue: Queue,
     pub(crate) screen: Screen,
     pub(crate) playback: Playback,
-    /// Whether the next four fields are those of the target. Until then they are empty.
+    /// Whether the next four fields belong to `target`. They are empty until the engine has opened
+    /// it.
     pub(crate) is_open: bool,
     pub(crate) task: Rc<Task>,
     pub(crate) view: Rc<View>,
     /// The encoded inputs that lead to the view.
     pub(crate) steps: Rc<str>,
     pub(crate) files: BTreeMap<String, Rc<str>>,
-    /// The last line that the engine has completed, and the words for it.
+    /// The last line that was sent for Tab completion, and its candidates.
     pub(crate) completions: Rc<(String, Rc<[String]>)>,
     /// The last request to check a file, if it has found a problem, and the problem.
     pub(crate) problem: Option<(Request, String)>,
@@ -101,9 +103,10 @@ pub(crate) struct State {
     pub(crate) shared: Option<Rc<Shared>>,
     /// Why the last request has failed.
     pub(crate) error: Option<String>,
-    /// Why there is no engine.
+    /// Why the engine is unavailable.
     pub(crate) load_error: Option<String>,
-    /// Whether the engine has every saved step. Otherwise they stay until a command changes something.
+    /// Whether the engine has replayed all saved inputs. If not, they stay saved until a command
+    /// changes something.
     pub(crate) is_restored: bool,
     /// Whether the browser has stored the last change.
     pub(crate) is_saved: bool,
@@ -114,13 +117,14 @@ pub(crate) enum Action {
     Open(PlaygroundProps),
     /// Opens the challenge with this permalink.
     Choose(Rc<str>),
-    /// Starts the author's file afresh.
+    /// Starts the author's edited challenge file from the beginning.
     Preview,
-    /// Opens the saved work again, if somebody else has changed it.
+    /// Opens the saved work again, if another tab or an import has changed it.
     Refresh,
     /// The page is being unloaded, perhaps because its challenge does not open.
     Leave,
-    /// Opens all of the work again: after a failure, or to take over the author's texts.
+    /// Replays all of the saved work: after a failure, or to apply the texts that the author has
+    /// edited.
     Restart,
     Change(Change),
     /// Runs a command that the task quotes.
@@ -134,11 +138,11 @@ pub(crate) enum Action {
 
     /// Plays the last change again.
     Replay,
-    /// The frame that is shown has had its time.
+    /// The timer of the current frame has expired.
     PlayNextFrame,
-    /// Shows the present, unless a frame is held.
+    /// Skips to the current state, unless playback is paused at a frame.
     SkipPlayback,
-    /// Shows the frame with this index until the next input.
+    /// Pauses playback at the frame with this index, until the next input.
     HoldFrame(usize),
     HoldPreviousFrame,
     HoldNextFrame,
@@ -148,7 +152,7 @@ pub(crate) enum Action {
     Type(String),
     /// Puts a command at the prompt.
     Fill(String),
-    /// The prompt has taken over the text of the prerendered one.
+    /// The live prompt has received the text that was typed into the prerendered prompt.
     TakeOver(String),
     /// The text of this file has changed in the editor.
     Edit {
@@ -166,9 +170,9 @@ pub(crate) enum Action {
         text: String,
     },
 
-    /// Focuses the prompt, unless that would open a keyboard over the task.
+    /// Focuses the prompt, unless that would open an on-screen keyboard over the task.
     FocusPrompt,
-    /// The field of [`Screen::focus`] has taken it.
+    /// The field in [`Screen::focus`] has received the focus.
     Focused,
     OpenFile(String),
     FoldEditor,
@@ -199,7 +203,7 @@ impl Action {
     }
 }
 
-/// What the reducer has the store do.
+/// A side effect, which the reducer returns and the store carries out.
 #[derive(Debug, PartialEq)]
 pub(crate) enum Effect {
     /// Stores a [`Work`], and answers with [`Action::Saved`].
@@ -207,7 +211,7 @@ pub(crate) enum Effect {
         key: String,
         json: String,
     },
-    /// Stores what the reader can do without.
+    /// Stores a nonessential value. A failure is ignored.
     Remember {
         key: String,
         value: String,
@@ -217,7 +221,7 @@ pub(crate) enum Effect {
     /// Replaces the engine's worker, and answers with [`Action::Engine`].
     StartEngine,
     StopEngine,
-    /// Sends a request to it, and answers in the same way.
+    /// Sends a request to the worker, and answers with [`Action::Engine`].
     Send(Request),
 }
 
@@ -483,13 +487,14 @@ impl State {
     }
 }
 
-/// What the components ask.
+/// Queries for the components.
 impl State {
     pub(crate) fn text(&self, text: Text) -> &'static str {
         text.text(self.props.lang)
     }
 
-    /// Returns the progress to show, which waits for the picture.
+    /// Returns the progress to show. While a change is played for the first time, this is still the
+    /// progress from before the change.
     pub(crate) fn progress(&self) -> &Progress {
         (self.playback.earlier_progress.as_ref()).unwrap_or(&self.view.progress)
     }
@@ -523,8 +528,9 @@ impl State {
     /// Returns how long the challenge may take to open before it counts as stuck, in milliseconds.
     /// Until then, the prerendered screen stays. After that, the reader needs the Stop button.
     ///
-    /// A challenge or commands from a link, a host page or an author may never finish. A built-in
-    /// challenge and the reader's saved commands have finished before, so they are only slow.
+    /// A challenge or commands from a link, a host page or an author may never finish, so they get
+    /// a short timeout. A built-in challenge and the reader's saved commands have finished before,
+    /// so they get a long one.
     pub(crate) fn open_timeout(&self) -> u32 {
         let is_built_in = !self.target.is_embedded && !self.is_preview();
         if is_built_in && self.target.is_own() {

@@ -18,8 +18,8 @@ use yew::prelude::*;
 /// How long each frame is played, in milliseconds.
 const FRAME_TIME: u32 = 800;
 
-/// Goes from one frame to the next. Any key that has not held a frame goes to the end, and still
-/// does what it otherwise does.
+/// Advances the frames on a timer. A key press skips to the end, unless that key has paused at a
+/// frame. The key also keeps its normal effect.
 #[hook]
 pub(crate) fn use_playback(pane: &PaneProps) {
     let Playback {
@@ -61,7 +61,7 @@ pub(crate) struct StepsProps {
     pub(crate) lang: Lang,
     pub(crate) view: ByAddress<View>,
     pub(crate) playback: Playback,
-    /// Without it, the steps are only listed.
+    /// If `None`, the steps are listed without controls.
     pub(crate) dispatch: Option<Callback<Action>>,
 }
 

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use web_sys::Storage;
 
 const PREFIX: &str = "tsunagu.playground.";
-/// The key of the start that the reader had open last. `start.js` reads it too.
+/// The key that stores the name of the challenge that was open last. `start.js` reads it too.
 pub(crate) const LAST: &str = "last";
 /// The value of a [`solved_key`].
 pub(crate) const SOLVED: &str = "true";

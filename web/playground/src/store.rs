@@ -1,4 +1,5 @@
 //! Holds the [`State`], and carries out the [`Effect`]s of each action as soon as it is dispatched.
+//! It saves the reader's work to `localStorage`, and sends one request at a time to the engine.
 //!
 //! `use_reducer` could run them only after the next render, which a closing page no longer gets.
 

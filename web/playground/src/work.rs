@@ -5,8 +5,8 @@ use sha2::{Digest, Sha256};
 use std::rc::Rc;
 use tsunagu_protocol::{Drafts, INTRO, Permalink};
 
-/// The start at which an author edits `docs/challenge.yaml`, and the prefix of their other
-/// challenges.
+/// The name of the challenge in which an author edits `docs/challenge.yaml`. The names of the
+/// author's other challenges start with it.
 pub(crate) const PREVIEW: &str = "preview";
 /// The prefixes of the keys of work: the reader's own, and that which continues a link.
 const OWN: &str = "work.";
@@ -20,9 +20,10 @@ const HISTORY: usize = 200;
 pub(crate) struct Work {
     /// The format of `steps`.
     pub(crate) version: u32,
-    /// The inputs that the engine has completed, or nothing.
+    /// The encoded inputs that the engine has completed. Empty if there are none.
     pub(crate) steps: Rc<str>,
-    /// The stage at which opening it had to be stopped, and which is left out from then on.
+    /// The [stage](tsunagu_protocol::Reply::Stage) at which opening this work had to be stopped.
+    /// Later replays stop before that stage.
     pub(crate) stop_at: Option<usize>,
     pub(crate) drafts: Drafts,
     /// The lines that were run or replaced at the prompt, oldest first.
@@ -35,7 +36,7 @@ pub(crate) struct Work {
     pub(crate) received: Option<Received>,
 }
 
-/// How to find a challenge again that has come in a link or a file.
+/// What is needed to reopen a challenge that the reader has received in a link or a file.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Received {
     /// Its permalink.
@@ -48,7 +49,7 @@ pub(crate) struct Received {
 pub(crate) struct Source {
     /// The text in the editor.
     pub(crate) edited: Rc<str>,
-    /// The text to which the steps belong.
+    /// The text that was last started, to which the saved inputs belong.
     pub(crate) previewed: Rc<str>,
     pub(crate) title: String,
 }
@@ -64,7 +65,8 @@ impl Source {
 }
 
 impl Work {
-    /// Reads what is stored under a key. Returns `None` if that is no work, or does not belong there.
+    /// Parses the JSON that is stored under `key`. Returns `None` if it is not a `Work`, or is not
+    /// allowed under that key.
     pub(crate) fn parse(key: &str, json: &str) -> Option<Work> {
         let work: Work = serde_json::from_str(json).ok()?;
         // An imported file must not pass off its own challenge as a built-in one.
@@ -76,7 +78,8 @@ impl Work {
         serde_json::to_string(self).expect("the keys of its maps are strings")
     }
 
-    /// Puts a command at the prompt. What it replaces can be recalled.
+    /// Puts a command at the prompt. The text that it replaces goes into the history, unless the
+    /// command starts with that text.
     pub(crate) fn fill_line(&mut self, line: String) {
         let old = std::mem::replace(&mut self.line, line);
         if !self.line.starts_with(&old) {
@@ -94,20 +97,22 @@ impl Work {
     }
 }
 
-/// What the properties of the playground select.
+/// The challenge and the saved work that the playground's properties select.
 #[derive(Clone, Default)]
 pub(crate) struct Target {
     /// The [`Permalink::start`].
     pub(crate) name: Rc<str>,
-    /// The key of the work. Each link that brings anything with it has its own.
+    /// The storage key of the work. Each link that carries inputs or a challenge file has its own
+    /// key.
     pub(crate) key: Rc<str>,
     pub(crate) is_embedded: bool,
-    /// The steps in the link.
+    /// The encoded inputs in the link.
     pub(crate) steps: Rc<str>,
 }
 
 impl Target {
-    /// Without a challenge or a link, selects the `last` start that was open, or else the introduction.
+    /// Creates the target. Without a challenge or a link, it selects `last`, the challenge that was
+    /// open last, or else the introduction.
     pub(crate) fn new(challenge: &str, link: Permalink<'_>, last: Option<String>) -> Target {
         let is_embedded = challenge.contains([':', '\n']);
         let name = match (challenge, link.start) {
@@ -150,12 +155,13 @@ impl Target {
     }
 }
 
-/// Returns the key of the reader's own work at a start.
+/// Returns the key of the reader's own work on the challenge `name`.
 pub(crate) fn own_key(name: &str) -> String {
     format!("{OWN}{name}")
 }
 
-/// With a mere checksum, a link could be made to have the key of another one.
+/// Returns a truncated SHA-256 in hexadecimal. With a mere checksum, a link could be crafted to
+/// have the storage key of another link.
 pub(crate) fn hash(text: &str) -> String {
     Sha256::digest(text)[..12]
         .iter()

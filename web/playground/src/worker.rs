@@ -17,14 +17,14 @@ use web_sys::{MessageEvent, Worker};
 use yew::Callback;
 use yew::platform::spawn_local;
 
-/// The time between two of [`Signal::Tick`], in milliseconds.
+/// The interval between [`Signal::Tick`]s, in milliseconds.
 pub(crate) const TICK: u32 = 250;
 
 /// A worker, from the start of its download. Dropping this terminates it, and ends its signals.
 pub(crate) struct Connection {
     signal: Callback<Signal>,
     worker: OnceCell<RunningWorker>,
-    /// Those of the request that is running.
+    /// The message listener and the tick timer of the running request.
     listeners: RefCell<Option<(EventListener, Interval)>>,
 }
 
@@ -37,7 +37,8 @@ impl Drop for RunningWorker {
 }
 
 impl Connection {
-    /// `start` is [`crate::PlaygroundProps::start_engine`]. The first signal says how that has ended.
+    /// Starts a worker by calling `start`, which is [`crate::PlaygroundProps::start_engine`]. The
+    /// first signal says whether the worker has loaded.
     pub(crate) fn open(start: Option<Function>, signal: Callback<Signal>) -> Rc<Connection> {
         let connection = Rc::new(Connection {
             signal,
@@ -63,7 +64,8 @@ impl Connection {
         connection
     }
 
-    /// Sends a request to a worker that has started and is not busy. It ticks until the reply.
+    /// Sends a request to a worker that has started and is not busy. Emits [`Signal::Tick`] until
+    /// the reply arrives.
     pub(crate) fn send(self: &Rc<Connection>, request: &Request) {
         let Some(RunningWorker(worker)) = self.worker.get() else {
             return;

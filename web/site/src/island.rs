@@ -2,6 +2,13 @@
 //!
 //! The URL fragment holds the permalink codes of the figures that have left their opening state,
 //! separated by `&`, with the one that was used last at the end. A reload therefore restores them.
+//!
+//! The page's module replaces each prerendered figure with an [`Island`]. There is no hydration,
+//! since the prerendered HTML and Yew's first render look the same. Until the replacement,
+//! `web/embed/early-input.js` records the input to a figure, and then it replays that input. A
+//! drag, a text selection or a scroll position inside a figure is not carried over.
+//!
+//! An island also passes the permalink code of its figure to the "YAML and kubectl" panel.
 
 use crate::panel::Panel;
 use gloo::events::EventListener;

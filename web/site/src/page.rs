@@ -31,7 +31,7 @@ pub enum Page<'a> {
     Lesson(usize),
     /// The rules of the simulators, with their sources.
     Rules,
-    /// The playground, or the page of one of its starts.
+    /// The playground, or the page of one of its built-in challenges.
     Playground(Option<&'a Listing>),
 }
 
@@ -53,11 +53,11 @@ pub struct Site<'a> {
 /// An application that fills a page. The caller supplies it, because the lessons do not depend on it.
 #[derive(Clone, Copy, Debug)]
 pub struct App {
-    /// Renders the first screen of the start with this name.
+    /// Renders the first screen of the built-in challenge with this name.
     pub view: fn(&str, Lang) -> Html,
-    /// Renders it at work, without controls, for the front page.
+    /// Renders a sample session, without controls, for the front page.
     pub showcase: fn(Lang) -> Html,
-    /// Returns its starts, in the order of the course.
+    /// Returns its built-in challenges, including free play, in the order of the course.
     pub starts: fn(Lang) -> Rc<[Listing]>,
     /// Its CSS.
     pub style: &'static str,
@@ -151,7 +151,7 @@ impl Site<'_> {
     /// The parts of the template that [`Site::fill`] replaces.
     pub const MARKERS: [&'static str; 3] = [r#"lang="en""#, "<!-- head -->", "<!-- body -->"];
 
-    /// Returns the starts of the playground, each of which has a page.
+    /// Returns the playground's built-in challenges, including free play. Each has a page.
     #[must_use]
     pub fn starts(self, lang: Lang) -> Rc<[Listing]> {
         self.playground

@@ -1,4 +1,8 @@
 //! The "YAML and kubectl" panel of a figure.
+//!
+//! The panel gets the permalink code of the figure's state. `web/figures/src/terminal.rs` replays
+//! that code, and prints the cluster with `crates/printer`. The panel's link passes the code to the
+//! diagnosis page, which does the same.
 
 use crate::{SiteText, paths};
 use std::rc::Rc;

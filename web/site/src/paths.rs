@@ -26,7 +26,8 @@ pub fn rules(lang: Lang) -> String {
     lesson("rules", lang)
 }
 
-/// Returns the playground. The permalink code of a storage figure as its fragment opens that state.
+/// Returns the playground. If the URL fragment is the permalink code of a storage figure, the
+/// playground opens that figure's state.
 #[must_use]
 pub fn playground(lang: Lang) -> String {
     lesson("playground", lang)

@@ -1,4 +1,4 @@
-//! The few lines that stand for the files on a disk, and for those that a pod has outside PVs.
+//! Summarizes in a few lines the files on a disk, and the files that a pod has outside PVs.
 
 use super::Painter;
 use crate::text::Text;
@@ -23,8 +23,9 @@ pub(super) enum Fate {
 }
 
 impl Painter<'_> {
-    /// Returns a disk that has only its contents: the end of the largest table or of the only file
-    /// below a directory, or else the names in that directory.
+    /// Returns a [`Disk`] in which only the contents are filled in. They are the last rows of the
+    /// largest database table below `root`, or the last lines of its only file, or else a listing
+    /// of `root`.
     pub(super) fn contents(&self, root: Option<&Inode>) -> Disk {
         let Some(root) = root else {
             return Disk::default();
@@ -42,8 +43,8 @@ impl Painter<'_> {
         }
     }
 
-    /// Returns one sheet for each type of place in which a pod has these files. It shows the
-    /// largest table there, or else the largest file.
+    /// Groups a pod's files by their [`PodFile::source`], and returns one excerpt for each group.
+    /// The excerpt is of the largest database table in the group, or else of the largest file.
     pub(super) fn sheets(&self, mut files: Vec<PodFile<'_>>, fate: Fate) -> Vec<picture::PodFile> {
         files.sort_by_key(|file| (file.source, Reverse((has_rows(file.data), file.data.len()))));
         files

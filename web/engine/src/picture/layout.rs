@@ -45,7 +45,7 @@ pub(super) enum Storage<'a> {
     Snapshot(Snapshot<'a>),
 }
 
-/// A node, or the place of the pods that have none.
+/// A node, or the area for the pods that have no node.
 pub(super) struct Machine<'a> {
     pub(super) node: Option<(NodeId, &'a Node)>,
     pub(super) zone: Option<&'a str>,
@@ -65,8 +65,8 @@ pub(super) enum Slot<'a> {
 }
 
 impl<'a> Layout<'a> {
-    /// Lays out the cluster of the session, or a state on the way there. `lost_files` are those
-    /// that the session has lost by its end.
+    /// Lays out `cluster`, which is the session's current state or an intermediate state of its
+    /// last change. `lost_files` are the files that have been lost in the current state.
     pub(super) fn new(
         session: &'a Session,
         cluster: &'a Cluster,
@@ -192,12 +192,13 @@ impl<'a> Layout<'a> {
 }
 
 impl Storage<'_> {
-    /// Returns the root directory of a PV in any state of the cluster.
+    /// Returns the root directory of this PV in `cluster`, which may be an earlier state.
     pub(super) fn contents<'c>(&self, cluster: &'c Cluster) -> Option<&'c Inode> {
         cluster.contents_on(self.volume_id()?, self.node())
     }
 
-    /// Returns the only node that has these files, if other nodes have their own for the same PV.
+    /// Returns the node whose directory this disk shows, if the PV is a host path that is a
+    /// separate directory on each node.
     pub(super) fn node(&self) -> Option<NodeId> {
         match *self {
             Storage::Volume { node, .. } => node,
@@ -216,8 +217,8 @@ impl Storage<'_> {
         self.claim().map(|(id, _)| id)
     }
 
-    /// Returns whether a pod that has not ended has its PV, or names its PVC. A pod does not use
-    /// the directory of another node.
+    /// Returns whether `pod` has not ended, and either has this PV or names this PVC. A pod does
+    /// not use the host path directory of another node.
     pub(super) fn is_used_by(&self, pod: &Pod) -> bool {
         let mut volumes = pod.volumes.iter().flatten();
         let has_volume = volumes.any(|id| Some(*id) == self.volume_id());

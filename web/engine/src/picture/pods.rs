@@ -1,4 +1,5 @@
-//! The pods: their names, their status, and how the truth differs from it.
+//! The pods: their names, their reported status, and how their actual state differs from that
+//! status.
 
 use super::files::Fate;
 use super::{Painter, plain, warning};

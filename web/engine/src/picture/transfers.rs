@@ -1,4 +1,5 @@
-//! What has passed between the disks and the pods since the page last drew them.
+//! The writes and the refused attaches since the page last drew the picture. The page animates
+//! them.
 
 use super::Painter;
 use super::layout::Storage;

@@ -27,7 +27,8 @@ pub(crate) fn awaited(cluster: &Cluster, lang: Lang) -> Option<String> {
     Some(fill(Text::Awaited.text(lang), &[("step", &caption)]))
 }
 
-/// Returns the step of a pod, or else of a PVC, whose deletion waits for its pods anyway.
+/// Returns the step that the first stuck pod is waiting for, or else the pending deletion or
+/// expansion of a PVC. Pods come first, because the deletion of a PVC waits for its pods anyway.
 pub(super) fn first_awaited_step(cluster: &Cluster) -> Option<Step> {
     let world = cluster.world();
     let of_pods =

@@ -1,7 +1,8 @@
 //! Turns what a request has caused into frames, each a picture with a caption.
 //!
-//! The session's trail has a state for each instant at which something happened. The model's events
-//! between two of them say which steps were taken, and the steps with one verb share a frame.
+//! While an input runs, the session keeps a *trail*: the state of the cluster after each instant at
+//! which something happened. The model's events between two consecutive states say which steps were
+//! taken. Of those steps, the ones with the same verb share a frame.
 
 use super::awaited::first_awaited_step;
 use super::names::qualifiers;
@@ -26,7 +27,8 @@ struct Batch<'a> {
     after: &'a Cluster,
 }
 
-/// Returns the first steps along a [trail](tsunagu_playground::Session::take_trail) that has led to a scene.
+/// Returns the frames for the first steps along the
+/// [trail](tsunagu_playground::Session::take_trail) that led to `scene`.
 pub(crate) fn frames(scene: &Scene<'_>, trail: &[Rc<Cluster>]) -> Rc<[Frame]> {
     let terminal = scene.session.terminal();
     let (end, lang) = (terminal.cluster(), terminal.lang());

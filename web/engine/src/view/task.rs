@@ -32,7 +32,8 @@ pub fn course(lang: Lang) -> Rc<[Listing]> {
         .collect()
 }
 
-/// Returns the challenge of a session in its language. How it was opened is left to the caller.
+/// Returns the challenge of a session in its language. The caller fills in the fields that depend
+/// on how it was opened.
 pub(crate) fn task(session: &Session) -> Task {
     let (challenge, lang) = (session.challenge(), session.terminal().lang());
     let text = |prose: &Prose| prose.get(lang).to_owned();

@@ -1,7 +1,7 @@
 //! The last entries of a session, as the terminal shows them.
 //!
-//! Their amount is measured by what they cost a browser to lay out. A character of ASCII costs 1,
-//! and the other costs are rough.
+//! The transcript is limited by what it costs a browser to lay out. An ASCII character costs 1, and
+//! the other costs are rough estimates.
 
 use super::clip;
 use crate::text::Text;

@@ -40,7 +40,7 @@ enum View {
     Unavailable,
 }
 
-/// CodeMirror, if it is there.
+/// The CodeMirror instance, which may be loading or unavailable.
 #[derive(Clone)]
 pub(super) struct Enhancement(UseStateHandle<View>);
 
@@ -53,7 +53,7 @@ impl Enhancement {
         matches!(*self.0, View::Unavailable)
     }
 
-    /// Returns the listener of a button that loads it again.
+    /// Returns the listener of a button that loads CodeMirror again.
     pub(super) fn retry(&self) -> Callback<MouseEvent> {
         let view = self.0.setter();
         Callback::from(move |_| view.set(View::Waiting))

@@ -16,7 +16,7 @@ use yew::prelude::*;
 const NEARLY_FULL: u8 = 90;
 
 pub(super) struct Canvas<'a> {
-    /// Without them, nothing can be clicked.
+    /// If `None`, nothing can be clicked.
     pub(super) controls: Option<Controls<'a>>,
     pub(super) lang: Lang,
 }

@@ -1,4 +1,4 @@
-//! Scales the drawing to the room that it has, and asks for the room that it needs.
+//! Scales the drawing to fit its viewport, and requests the height that the drawing needs.
 
 use crate::state::Playback;
 use gloo::timers::callback::Timeout;
@@ -38,8 +38,8 @@ struct Sizes {
     objects: u32,
 }
 
-/// Sets `--scale` on the canvas in `viewport` whenever its contents or its size change, to the largest
-/// at which it fits. Returns the width of the viewport in em, once it has been shown.
+/// Sets `--scale` on the canvas in `viewport` whenever its contents or its size change, to the
+/// largest scale at which it fits. Returns the width of the viewport in em, once it has been shown.
 #[hook]
 pub(super) fn use_fit(viewport: &NodeRef, playback: &Playback) -> Option<f64> {
     let (width, fit) = (use_state_eq(|| None), use_mut_ref(Fit::default));

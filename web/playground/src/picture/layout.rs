@@ -26,8 +26,9 @@ struct Column<'a> {
 }
 
 impl Layout {
-    /// Leaves at most `limit` columns in each row. If stacking the nodes without pods is not enough,
-    /// it keeps first what has changed, then what is stuck or down, and then what has data.
+    /// Leaves at most `limit` columns in each row. If stacking the nodes without pods is not
+    /// enough, it removes columns. Objects that have changed have the highest priority to stay,
+    /// then those that are stuck or down, and then those with data.
     pub(super) fn new(picture: &Picture, limit: usize) -> Layout {
         let mut layout = Layout {
             picture: picture.clone(),

@@ -16,16 +16,17 @@ use yew::prelude::*;
 /// Enter that confirms it.
 const INPUT_METHOD: u32 = 229;
 
-/// What the last keys have started.
+/// The prompt's input mode, which depends on the last keys.
 #[derive(Clone, Default, PartialEq)]
 pub(super) enum Mode {
     #[default]
     Typing,
-    /// Tab has asked the engine, with this text before and after the caret.
+    /// Tab has asked the engine for completions. Holds the text before and after the caret.
     Completing(String, String),
     /// Tab has found several candidates.
     Listing,
-    /// The arrow keys are this many lines back in the history, and the text had been typed before.
+    /// The arrow keys have gone this many lines back in the history. The string is what the reader
+    /// had typed before that.
     Recalling(usize, String),
     /// Ctrl-R has skipped this many matches of the text.
     Searching(usize),
@@ -86,7 +87,7 @@ impl Keys {
         self.mode.borrow().clone()
     }
 
-    /// Returns what Ctrl-R or Tab has found, or nothing.
+    /// Returns what Ctrl-R or Tab has found, or an empty string.
     pub(super) fn found(&self) -> String {
         let state = &self.pane.state;
         match self.mode() {
@@ -99,7 +100,8 @@ impl Keys {
         }
     }
 
-    /// Shows the line of the work, if something other than a key has replaced it.
+    /// Copies the saved prompt line into the text area, if something other than typing has changed
+    /// it.
     pub(super) fn take_line(&self) -> Option<()> {
         if set_text(&self.area()?, &self.pane.latest.emit(()).work.line) {
             self.mode.take();
@@ -107,7 +109,7 @@ impl Keys {
         Some(())
     }
 
-    /// Completes the word before the caret, if Tab is waiting for the words of this line.
+    /// Completes the word before the caret, if Tab is waiting for the completions of `line`.
     pub(super) fn take_completions(&self, line: &str, words: &[String]) {
         if let Mode::Completing(before, after) = self.mode()
             && before == line
@@ -117,7 +119,7 @@ impl Keys {
         }
     }
 
-    /// Replaces the last word by one that the reader has picked, and lets them type on.
+    /// Replaces the last word by one that the reader has picked, and focuses the prompt.
     pub(super) fn pick(&self, word: &str) -> Option<()> {
         let area = self.area()?;
         self.set(

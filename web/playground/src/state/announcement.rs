@@ -22,13 +22,14 @@ pub(super) enum News {
 }
 
 impl State {
-    /// Returns whether new output is the reader's, and not that of saved work which is being opened.
+    /// Returns whether to announce new output: it comes from the reader's input, and not from
+    /// replaying saved work.
     pub(crate) fn announces_output(&self) -> bool {
         self.queue.has_input() || matches!(self.screen.news, News::Output | News::Change(_))
     }
 
-    /// Returns the text of the playground's announcer: what the cluster has done, and what that means
-    /// for the task. The output of a command is read before it, from a live region of its own.
+    /// Returns the text of the playground's announcer: what the cluster has done, and what that
+    /// means for the task. The output of a command is read first, from a separate live region.
     pub(crate) fn announcement(&self) -> String {
         if !self.is_open || self.playback.delays_progress() {
             return String::new();

@@ -129,7 +129,7 @@ impl State {
         self.replay();
     }
 
-    /// Takes the engine's reply to [`State::replay`].
+    /// Handles the engine's reply to [`State::replay`].
     pub(super) fn opened(&mut self, task: Rc<Task>, update: Update, cx: &mut Context<'_>) {
         if update.is_rejected && self.work.steps.is_empty() {
             self.report(Text::InvalidLink);
@@ -169,7 +169,8 @@ impl State {
         self.save(cx);
     }
 
-    /// Has the playground's own address lead to this challenge.
+    /// Records this challenge as the last one, which the playground opens if its URL names no
+    /// challenge.
     pub(super) fn remember_as_last(&self, cx: &mut Context<'_>) {
         if self.can_choose() && !self.is_intro() && self.target.steps.is_empty() {
             cx.remember(storage::LAST, &self.target.name);

@@ -1,4 +1,8 @@
-//! The steps of the last change, and which of them the picture shows.
+//! The frames of the last change, which of them the picture shows, and whether the reader has
+//! paused there. A paused frame is called *held*.
+//!
+//! The page gets the final view at once, but plays the frames first. Until they end, the task shows
+//! its checks as they were before the change.
 
 use std::rc::Rc;
 use tsunagu_protocol::Progress;
@@ -8,7 +12,7 @@ use tsunagu_protocol::picture::Frame;
 pub(crate) struct Playback {
     pub(crate) frames: Rc<[Frame]>,
     pub(crate) position: Position,
-    /// What the task shows until the reader has seen why it changes.
+    /// The progress before the change, which the task shows until the first playback ends.
     pub(super) earlier_progress: Option<Progress>,
 }
 
@@ -25,7 +29,7 @@ pub(crate) enum Position {
 }
 
 impl Playback {
-    /// Returns steps that are only listed.
+    /// Returns a playback that has already ended, so that its steps are listed but not played.
     pub(super) fn ended(frames: Rc<[Frame]>) -> Playback {
         Playback {
             frames,

@@ -13,12 +13,12 @@ pub(super) const TIMEOUT: u32 = 30_000;
 /// What the engine is doing.
 #[derive(Clone, Copy, Default, PartialEq)]
 pub(crate) enum Engine {
-    /// The next request starts a new one.
+    /// There is no worker. The next request starts one.
     #[default]
     Absent,
     Loading,
     Idle,
-    /// It has the first request.
+    /// It is running the first request in the queue.
     Busy,
     /// It does not load or keeps hanging. The requests wait until the reader tries again.
     Failed,
@@ -30,16 +30,17 @@ pub(crate) struct Queue {
     pub(crate) engine: Engine,
     /// How long the first request has run, in milliseconds. A suspended page does not count.
     pub(crate) elapsed: u32,
-    /// The stage that it has reached.
+    /// The [stage](tsunagu_protocol::Reply::Stage) that the first request has reached.
     pub(super) stage: usize,
-    /// How long it has been in that stage.
+    /// How long the request has been in that stage, in milliseconds.
     pub(super) stage_elapsed: u32,
-    /// Whether it replays the work after a worker was stopped.
+    /// Whether the first request replays the work after a worker was stopped.
     pub(super) is_recovering: bool,
 }
 
 impl Queue {
-    /// Adds a request. It replaces the last waiting one, if that would have no effect.
+    /// Adds a request. It replaces the last waiting request if it supersedes that one, as a second
+    /// edit of the same file does.
     pub(super) fn push(&mut self, request: Request) {
         let is_outdated = self.requests.len() > 1
             && self
@@ -58,7 +59,8 @@ impl Queue {
         self.requests.push_back(request);
     }
 
-    /// Returns what brings the first request closer to its reply, unless that is under way.
+    /// Returns the effect that the first request needs next: starting the engine, or sending the
+    /// request. Returns `None` if the queue is empty, or the engine is loading, busy or has failed.
     pub(super) fn advance(&mut self) -> Option<Effect> {
         let request = self.requests.front()?;
         let (engine, effect) = match self.engine {
@@ -80,7 +82,7 @@ impl Queue {
         self.requests.pop_front()
     }
 
-    /// Drops all requests, and the engine if it is running one or has failed.
+    /// Drops all requests. An engine that is busy or has failed is replaced for the next request.
     pub(super) fn clear(&mut self) {
         let engine = match self.engine {
             Engine::Busy | Engine::Failed => Engine::Absent,
@@ -92,7 +94,7 @@ impl Queue {
         };
     }
 
-    /// Returns whether a request has no reply yet, or the first one is still to come.
+    /// Returns whether a request has no reply yet, or the engine has not been started.
     pub(crate) fn is_busy(&self) -> bool {
         !self.requests.is_empty() || self.engine == Engine::Absent
     }

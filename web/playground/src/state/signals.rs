@@ -1,4 +1,8 @@
-//! What the page does with the engine's replies, and when there is none.
+//! Handles the engine's replies, and recovers when no reply comes.
+//!
+//! An input is saved only once it has completed. Recovering from Ctrl-C, a timeout or a WebAssembly
+//! trap is therefore the same as a reload: a new worker replays the saved work. A link can contain
+//! an input that never completes, and [`Work::stop_at`] then records where the replay must stop.
 
 use super::{Context, Effect, Engine, Field, News, Pane, Playback, Position, SOURCE, State};
 use crate::storage;
@@ -18,11 +22,11 @@ const SHORT_OUTPUT: usize = 3;
 /// The bytes of an error, whose lines wrap, that it has room for.
 const SHORT_ERROR: usize = 160;
 
-/// What happens to the worker.
+/// An event from the engine's worker.
 #[derive(Clone)]
 pub(crate) enum Signal {
     Started,
-    /// With the browser's reason.
+    /// The worker has failed to load. Holds the browser's error message.
     NotLoaded(String),
     Reply(Reply),
     /// The request is still running.
@@ -61,8 +65,9 @@ impl State {
         }
     }
 
-    /// Replays the work in a new worker. The work never has an input that did not complete, but a
-    /// link can. The waiting inputs are dropped too, because they may depend on this one.
+    /// Replays the work in a new worker. The saved work never has an input that did not complete,
+    /// but a link can. The queued inputs are dropped too, because they may depend on the input that
+    /// was stopped.
     pub(super) fn recover(&mut self, cause: Text, cx: &mut Context<'_>) {
         if self.is_outdated(cx) {
             return self.reopen(cx);
@@ -83,7 +88,7 @@ impl State {
         (self.error, self.screen.panel, self.queue.is_recovering) = (Some(error), None, true);
     }
 
-    /// Does without an engine until the reader tries again.
+    /// Stops the engine until the reader tries again.
     fn give_up(&mut self, error: String, cx: &mut Context<'_>) {
         (self.queue.engine, self.load_error) = (Engine::Failed, Some(error));
         cx.effects.push(Effect::StopEngine);
@@ -134,7 +139,8 @@ impl State {
         }
     }
 
-    /// Opens a challenge that the reader has made, with their work if they have made it before.
+    /// Opens a challenge that the reader has just created. If they have created the same one
+    /// before, it opens with their saved work.
     fn made(&mut self, source: &Rc<str>, cx: &mut Context<'_>) {
         let name = format!("{PREVIEW}-{}", hash(source));
         let work = cx.load_work(&own_key(&name)).unwrap_or_else(|| Work {
@@ -145,7 +151,8 @@ impl State {
         self.choose(name.into(), cx);
     }
 
-    /// Takes over an update, except for what the reader has typed since its request.
+    /// Applies an update from the engine, but keeps the file edits that the reader has made since
+    /// its request.
     pub(super) fn show(&mut self, update: Update) {
         let Update {
             view,
@@ -168,7 +175,7 @@ impl State {
         (self.view, self.files, self.work.drafts) = (view, files, drafts);
     }
 
-    /// Takes the reply to a change. `input` is that of the change, if the reader has given one.
+    /// Handles the reply to a change. `input` is the reader's input, if the change was one.
     fn changed(&mut self, input: Option<Input>, update: Update, cx: &mut Context<'_>) {
         self.end_playback();
         let (before, files) = (self.view.clone(), self.files.clone());
@@ -231,7 +238,7 @@ impl State {
         }
     }
 
-    /// Returns a line that was not run to the prompt, unless that has the next one.
+    /// Puts a line that was not run back at the prompt, unless the reader has typed a new one.
     fn give_back(&mut self, input: Option<Input>, cx: &mut Context<'_>) {
         if let Some(Input::Run(line)) = input.filter(|_| self.work.line.is_empty()) {
             self.fill(line, cx);

@@ -65,18 +65,19 @@ fn verdict(pane: &PaneProps) -> Html {
 #[derive(PartialEq, Properties)]
 struct FieldProps {
     label: &'static str,
-    /// The keys that lead to it in the challenge file.
+    /// The keys that lead to this text in the challenge file.
     path: &'static [&'static str],
-    /// How many characters it can have.
+    /// The maximum length of the text, in characters.
     length: usize,
-    /// What the engine has read there last, unless it could not read the file.
+    /// The text as the engine last read it, or `None` if it could not read the file.
     text: Option<AttrValue>,
-    /// Whether the file has been edited since. A key would then overwrite the newer text.
+    /// Whether the file has been edited since the engine read it. Typing here would then overwrite
+    /// the newer text.
     is_stale: bool,
     dispatch: Callback<Action>,
 }
 
-/// Each key changes the file. The engine reads that again when the author leaves the field.
+/// Each keystroke changes the file. The engine rereads the file when the author leaves the field.
 #[component]
 fn Field(props: &FieldProps) -> Html {
     let FieldProps {

@@ -8,7 +8,8 @@ use crate::{PaneProps, replaceable_button};
 use tsunagu_protocol::Input;
 use yew::prelude::*;
 
-/// Free play says at once why its pods are stuck. In a challenge, the first hint does.
+/// Renders the hints. Free play shows at once why pods are stuck. A challenge shows those reasons
+/// in its first hint.
 pub(super) fn hints(pane: &PaneProps) -> Html {
     let PaneProps {
         state, dispatch, ..

@@ -15,8 +15,8 @@ use yew::prelude::*;
 /// The chapter that the demo is from.
 const CHAPTER_URL: &str = "https://sharin-2a1.pages.dev/parts/csi";
 
-/// Renders the front page: what the site is, the chapter's demo, the bet of lesson 3, the lessons,
-/// the playground, how to embed a figure, and the diagnosis.
+/// Renders the front page: what the site is, the chapter's demo, the figure `unreachable` of lesson
+/// 3, the lessons, the playground, how to embed a figure, and the diagnosis.
 pub(super) fn front(
     root: &str,
     showcase: Option<Html>,
