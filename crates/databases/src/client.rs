@@ -11,7 +11,8 @@ use tsunagu_shell::{Call, Files, Line, Prompt, Result, STDERR, Stop};
 /// Ends a client without an error.
 pub(crate) const QUIT: Exit = Exit::Code(0, String::new());
 
-/// A program that sends commands to a server. Its value is all that it keeps between calls.
+/// A program that sends commands to a server. The implementing type holds all the state that the
+/// client keeps between calls.
 pub(crate) trait Client: Clone + 'static {
     /// Connects. Returns `None` if the arguments had the commands, and those have run.
     fn start(call: &mut Call<'_>, host: &mut impl Host) -> Attempt<Option<Self>>;
@@ -23,16 +24,17 @@ pub(crate) trait Client: Clone + 'static {
     fn feed(&mut self, call: &mut Call<'_>, host: &mut impl Host, line: &Line) -> Attempt;
 }
 
-/// Why a client has not got what it asked for.
+/// Why a client's connection or request has failed.
 pub(crate) enum Failure<R> {
-    /// A real client would be refused too. It reports that in its own words, and may go on.
+    /// A real client would be refused too. The client prints its own message for the refusal, and
+    /// may continue.
     Refused(R),
     /// The client ends, waits for input, or has met something that is not simulated.
     Exit(Exit),
 }
 
 impl<R> Failure<R> {
-    /// Returns the refusal for the client to report, and passes an exit on.
+    /// Returns a refusal as `Ok`, for the client to report, and an exit as `Err`.
     pub(crate) fn into_refusal(self) -> Attempt<R> {
         match self {
             Failure::Refused(refusal) => Ok(refusal),
@@ -84,8 +86,8 @@ pub(crate) struct Peer {
 }
 
 impl Target {
-    /// Connects to a server that speaks the protocol of one of these products. It is not simulated
-    /// what the port of another product would answer.
+    /// Connects to a server that speaks the protocol of one of these products. Connecting to the
+    /// port of another product is not simulated.
     pub(crate) fn connect(
         &self,
         host: &mut impl Host,
@@ -121,8 +123,8 @@ pub(crate) fn run<C: Client>(call: &mut Call<'_>, host: &mut impl Host) -> Resul
     converse::<C>(call, host).or_else(|exit| exit.report(call))
 }
 
-/// Runs an action on a server, whose work counts as the client's. `lost` is how the client ends if
-/// the server is gone.
+/// Runs an action on a server, and counts its steps against the client's limit. `lost` is how the
+/// client ends if the server is gone.
 pub(crate) fn request<T>(
     call: &mut Call<'_>,
     host: &mut impl Host,

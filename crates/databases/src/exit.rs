@@ -1,4 +1,4 @@
-//! Ends a program with a message of its own, to which the shell does not add its name.
+//! Ends a program with an error message that the shell does not prefix with the program's name.
 
 use std::fmt::Display;
 use tsunagu_shell::{Call, Result, STDERR, Stop};
@@ -15,17 +15,18 @@ pub(crate) enum Exit {
 pub(crate) type Attempt<T = ()> = std::result::Result<T, Exit>;
 
 impl Exit {
-    /// Creates one with the exit code 1.
+    /// Creates an exit that prints `text`, with the exit code 1.
     pub(crate) fn failed(text: impl Display) -> Exit {
         Exit::Code(1, text.to_string())
     }
 
-    /// Creates one that aborts the process, because `what` is not simulated.
+    /// Creates an exit that aborts the process, because `what` is not simulated.
     pub(crate) fn unsupported(what: impl Display) -> Exit {
         Stop::unsupported(what).into()
     }
 
-    /// Sets the exit code and prints the text as an error, or returns the stop for the shell.
+    /// Sets the exit code and prints the text as an error, or returns the [`Stop`] for the shell to
+    /// handle.
     pub(crate) fn report(self, call: &mut Call<'_>) -> Result {
         match self {
             Exit::Code(status, text) => {

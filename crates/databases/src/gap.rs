@@ -30,7 +30,8 @@ pub(crate) enum Gap<'a> {
     DamagedFile(&'a str),
     /// This configuration file or directory is not the one of the image.
     Configuration(&'a str),
-    /// The data directory has the [marker](crate::startup::UNFINISHED) of its init scripts.
+    /// The data directory has the [marker](crate::startup::UNFINISHED) for init scripts that did
+    /// not finish.
     UnfinishedInitialization,
     /// The data files are of another version, which a real server may upgrade or refuse.
     OtherVersion,
@@ -42,9 +43,9 @@ pub(crate) enum Gap<'a> {
     SecondServer,
     /// A statement begins or ends a transaction.
     Transaction,
-    /// psql gets a backslash command that it does not have here.
+    /// psql gets a backslash command that is not simulated.
     MetaCommand,
-    /// A statement leaves the subset at this word.
+    /// From this word on, a statement is outside the simulated subset of SQL.
     Rest(&'a str),
     /// `mysqld` starts as root without `--user`.
     Root,

@@ -7,7 +7,7 @@
 //! A container starts in `entry_point`, which initializes an empty data directory. `lifecycle` then
 //! starts the [`Server`], and hands it to the host. A `client` reaches the server through the host,
 //! and does the server's work within its own call. `postgres`, `mysql` and `redis` have what is
-//! specific to a product, and `sql` has the statements that the first two share.
+//! specific to a product, and `sql` has the statements that PostgreSQL and MySQL share.
 
 mod client;
 mod entry_point;

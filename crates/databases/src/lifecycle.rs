@@ -1,4 +1,4 @@
-//! Starts, runs and stops a server in the way of its product.
+//! Starts, runs and stops a server as its product does.
 //!
 //! The program of a server only starts it. It hands the [`Server`] to the host, and then waits
 //! until the host has removed it.
@@ -12,7 +12,7 @@ use crate::server::Phase;
 use crate::{Host, Product, Release, Server, mysql, postgres, redis};
 use tsunagu_shell::{Call, Files, Result, STDERR, Stop, Wait};
 
-/// What the program of a server remembers while that runs.
+/// The marker that a server's program stores between calls while the server runs.
 #[derive(Clone)]
 pub(crate) struct Serving;
 
@@ -65,8 +65,8 @@ fn start(call: &mut Call<'_>, host: &mut impl Host, release: Release) -> Attempt
 }
 
 impl Server {
-    /// Does its background work, and returns when to call this again, in Unix milliseconds. It also
-    /// has to be called after a change of the server or its files.
+    /// Does the server's background work, and returns when to call this again, in Unix
+    /// milliseconds. It also has to be called after a change of the server or its files.
     pub fn tick(&mut self, files: &mut Files<'_>) -> Option<u64> {
         match (self.phase, self.release().product) {
             (Phase::Ready, Product::Postgres) => postgres::check_lock_file(self, files),
@@ -76,7 +76,7 @@ impl Server {
         self.timer.filter(|_| !self.has_stopped())
     }
 
-    /// Sends it the stop signal of its image. Redis goes on if it cannot save.
+    /// Sends the server the stop signal of its image. Redis keeps running if it cannot save.
     pub fn terminate(&mut self, files: &mut Files<'_>) {
         if self.phase != Phase::Ready {
             return;

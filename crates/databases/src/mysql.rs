@@ -1,6 +1,6 @@
 //! MySQL and MariaDB: their official images, their servers and their clients.
 //!
-//! Source: the messages of MySQL 5.7 and 8.4. MariaDB gets MySQL's words for most errors.
+//! Source: the messages of MySQL 5.7 and 8.4. MariaDB gets MySQL's messages for most errors.
 //!
 //! Not modeled: storage engines other than InnoDB, the binary log, and replication.
 

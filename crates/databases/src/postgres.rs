@@ -1,5 +1,5 @@
-//! PostgreSQL: its official image, its server and its clients. This module has what the programs
-//! of the server agree on, which is its arguments and its files.
+//! PostgreSQL: its official image, its server and its clients. This module has what the server's
+//! programs share: the server's arguments and its files.
 //!
 //! Source: PostgreSQL 16.
 //!

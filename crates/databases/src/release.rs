@@ -25,7 +25,7 @@ pub enum Product {
 }
 
 impl Product {
-    /// Returns the last major version whose image was looked at.
+    /// Returns the latest major version that this crate knows.
     fn latest_major(self) -> u32 {
         match self {
             Product::Postgres => 18,
@@ -63,7 +63,7 @@ pub struct Release {
 
 impl Release {
     /// Returns the release in an image with a tag such as `16.4-alpine`. A tag without a version
-    /// gets the last major version whose image was looked at.
+    /// gets the latest major version that this crate knows.
     #[must_use]
     pub fn new(product: Product, tag: &str) -> Release {
         let mut numbers = tag
@@ -95,7 +95,8 @@ impl Release {
         self.number() < version
     }
 
-    /// Returns `false` for any other product, including MariaDB.
+    /// Returns whether this is MySQL before `version`. It is `false` for any other product,
+    /// including MariaDB.
     pub(crate) fn is_mysql_before(&self, version: (u32, u32)) -> bool {
         self.product == Product::MySql && self.is_before(version)
     }

@@ -1,4 +1,4 @@
-//! The format of tables and of saved keys, which no real server has.
+//! The file format of SQL tables and of saved Redis keys. No real server uses this format.
 //!
 //! A header comes first. Each further line is a JSON array, such as `["1",null]`, or a comment that
 //! starts with `#`.

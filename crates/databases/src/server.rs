@@ -1,5 +1,5 @@
-//! The process of a running server, whichever its product. The [`Host`](crate::Host) keeps it
-//! between calls.
+//! The process of a running server, of any product. The [`Host`](crate::Host) keeps it between
+//! calls.
 
 use crate::exit::Exit;
 use crate::redis::memory::Memory;
@@ -38,8 +38,8 @@ pub(crate) enum Phase {
 }
 
 impl Server {
-    /// Creates one that is ready, and runs as the user of the calling process. `directory` may be
-    /// relative to the working directory.
+    /// Creates a server that is ready, and runs as the user of the calling process. `directory` may
+    /// be relative to the working directory.
     pub(crate) fn new(call: &Call<'_>, release: Release, directory: &str, port: u16) -> Server {
         Server {
             directory: DataDirectory {
@@ -57,7 +57,7 @@ impl Server {
         }
     }
 
-    /// Returns what it stands in for.
+    /// Returns the product and the version that this server simulates.
     #[must_use]
     pub fn release(&self) -> &Release {
         &self.directory.release
@@ -104,7 +104,8 @@ impl Server {
         self.log += &self.stamp(now, text);
     }
 
-    /// Returns how its program ends if it cannot start: with the log so far, and then the reason.
+    /// Returns the exit for a server that cannot start. It prints the log so far, and then
+    /// `reason`.
     pub(crate) fn fatal(&self, now: u64, reason: impl Display) -> Exit {
         let log = self.log.clone() + &self.stamp(now, reason);
         Exit::failed(log.trim_end())

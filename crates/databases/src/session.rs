@@ -22,14 +22,15 @@ pub(crate) struct Session {
 
 /// What a server answers to the statements of one request.
 pub(crate) struct Response {
-    /// Those of the statements that have succeeded, even if a later one has taken them back.
+    /// The outcomes of the statements that have succeeded, even if a later error has rolled them
+    /// back.
     pub(crate) outcomes: Vec<Outcome>,
     /// The error that has ended the request, if any.
     pub(crate) rejection: Option<Rejection>,
 }
 
 impl Session {
-    /// Creates one that has not logged in yet.
+    /// Creates a session that has not logged in yet.
     pub(crate) fn new(call: &Call<'_>, peer: Peer) -> Session {
         Session {
             connection: peer.connection,
@@ -69,7 +70,8 @@ impl Session {
         })
     }
 
-    /// Runs an action in a transaction. `subject` names it, if it is not simulated.
+    /// Runs an action in a transaction. If the action is not simulated, the error message quotes
+    /// `subject`.
     pub(crate) fn transact<T>(
         &mut self,
         call: &mut Call<'_>,

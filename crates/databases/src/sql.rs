@@ -1,7 +1,7 @@
 //! The subset of SQL that PostgreSQL and MySQL share here.
 //!
 //! A request is a [`Transaction`]. It lets [`syntax`] read the statements, and [`execute`] run them
-//! on copies of the [`catalog`] and of the tables, and then writes those to the [`directory`].
+//! on copies of the [`catalog`] and of the tables, and then writes the copies to the [`directory`].
 //!
 //! [`syntax`] accepts only what [`execute`] implements, and [`value`] only what it can compute
 //! exactly. Everything else is [`Error::Unsupported`], so that no answer is silently wrong.

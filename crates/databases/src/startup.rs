@@ -9,7 +9,8 @@ use crate::sql::is_simple_name;
 use crate::{Host, Server, read_text, variable};
 use tsunagu_shell::{Call, Errno, Files};
 
-/// Stays in a data directory whose init scripts were not simulated to their end.
+/// The name of a marker file, which stays in a data directory if the simulation aborts during its
+/// init scripts.
 pub(crate) const UNFINISHED: &str = ".unfinished";
 
 /// A new data directory, on which the init scripts have yet to run.
@@ -17,18 +18,19 @@ pub(crate) struct Initialized {
     pub(crate) server: Server,
     /// The command that runs the file `$f`.
     pub(crate) client: String,
-    /// The line that follows the scripts.
+    /// The line that is printed after the init scripts.
     pub(crate) done: String,
 }
 
-/// Creates a directory, or fails as `mkdir -p`.
+/// Creates a directory, or fails with the message of `mkdir -p`.
 pub(crate) fn create_directory(files: &mut Files<'_>, path: &str) -> Attempt {
     files
         .create_directories(path)
         .map_err(|errno| Exit::failed(format!("mkdir: cannot create directory '{path}': {errno}")))
 }
 
-/// If the process is root, gives some directories to the server's user, and becomes that user.
+/// If the process is root, makes `user_name` the owner of everything in `directories`, and switches
+/// to that user.
 pub(crate) fn hand_over(
     call: &mut Call<'_>,
     host: &mut impl Host,
@@ -61,8 +63,9 @@ pub(crate) fn hand_over(
     Ok(())
 }
 
-/// Returns a variable, or else the contents of the file that `NAME_FILE` names, which it exports as
-/// the variable. An empty text counts as none. Fails if both are set.
+/// Returns the environment variable `name`. If `NAME_FILE` is set instead, reads the file that it
+/// names, and exports the contents as `name`. An empty value counts as unset. Fails if both
+/// variables are set.
 pub(crate) fn setting(
     call: &mut Call<'_>,
     files: &Files<'_>,

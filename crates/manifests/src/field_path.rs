@@ -57,7 +57,7 @@ impl FieldPath {
         })
     }
 
-    /// Returns the nodes along it, starting with the root, as far as they exist.
+    /// Returns the nodes along this path, starting with `root`, as far as they exist.
     pub fn walk<'n, 't>(&self, root: &'n YamlNode<'t>) -> impl Iterator<Item = &'n YamlNode<'t>> {
         let mut segments = self.0.iter();
         std::iter::successors(Some(root), move |node| match segments.next()? {

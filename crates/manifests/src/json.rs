@@ -32,7 +32,7 @@ impl Document {
 pub struct Malformed {
     /// The first error.
     pub error: SyntaxError,
-    /// The documents before the one that has it. kubectl still uses these.
+    /// The documents before the one with the error. kubectl still uses these.
     pub earlier: Vec<Document>,
 }
 

@@ -102,8 +102,8 @@ pub struct ApiKind {
 }
 
 impl ApiKind {
-    /// Returns the kinds that the diagnosis reads. The CLI lists them all, so its `rbac.yaml` must
-    /// allow each.
+    /// Returns the kinds that the diagnosis reads. The CLI lists the objects of all these kinds, so
+    /// its `rbac.yaml` must allow each kind.
     pub fn parsed() -> impl Iterator<Item = &'static ApiKind> {
         KINDS.iter().filter(|it| it.kind != Kind::Other)
     }

@@ -1,9 +1,10 @@
-//! Interprets kubectl's operands, and its taints as commands of the model.
+//! Parses kubectl's operands, and converts the arguments of `kubectl taint` to commands of the
+//! model.
 
 use tsunagu_model::cluster::{Command, PodSpec, Taint, TaintEffect, World};
 use tsunagu_model::names::{Name, NodeId};
 
-/// The reason why a request has no commands.
+/// The reason why a kubectl request cannot be converted to commands of the model.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Error {
     /// kubectl would fail with this message.
@@ -160,7 +161,8 @@ impl TaintChange {
 /// for that, so pods are evicted only at the moment when the taint is added.
 ///
 /// # Errors
-/// Returns the field that lets the pod stay on the node for a limited time.
+/// Returns [`Error::NotSimulated`] with the field that lets the pod stay on the node for a limited
+/// time.
 pub fn check_toleration(pod: &PodSpec, node: &Name, taint: &Taint) -> Result<(), Error> {
     let field = match pod
         .scheduling

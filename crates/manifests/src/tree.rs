@@ -11,8 +11,8 @@ use std::str::FromStr;
 pub struct YamlNode<'t> {
     /// The 1-based input line. For a value in a mapping, the line of its key.
     pub line: u32,
-    /// Whether it is a scalar that is quoted, a block, or tagged as a string. Only a verbatim
-    /// loader records that.
+    /// Whether it is a scalar that is quoted, a block, or tagged as a string. Only a loader from
+    /// `Loader::verbatim` sets this.
     pub(crate) is_string: bool,
     /// What is written there.
     pub value: Value<'t>,

@@ -72,7 +72,8 @@ pub struct Loader {
 }
 
 impl Loader {
-    /// Creates a loader for text that is stored rather than printed.
+    /// Creates a loader that keeps the control characters and the style of scalars, for text that
+    /// is stored rather than printed.
     pub(crate) fn verbatim() -> Loader {
         Loader {
             is_verbatim: true,

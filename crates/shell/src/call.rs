@@ -69,7 +69,7 @@ pub struct Input {
     pub data: Data,
     /// Whether nothing more will arrive.
     pub is_closed: bool,
-    /// Whether somebody types it.
+    /// Whether the input is a terminal.
     pub is_terminal: bool,
 }
 
@@ -135,7 +135,7 @@ pub enum Line {
     End,
 }
 
-/// How Ctrl-C reaches such a program.
+/// The input line by which Ctrl-C reaches a program that shows a [`Prompt`].
 pub(crate) const INTERRUPT: &str = "\x03\n";
 
 /// What a program keeps from one call to the next.
@@ -153,7 +153,8 @@ pub struct Call<'a> {
     pub input: &'a mut Input,
     /// The exit code, if the program reaches its end.
     pub status: u8,
-    /// The [steps](limits::STEPS) that a program of the system has taken, apart from its output.
+    /// The [steps](limits::STEPS) that one of [`System::programs`] has taken, not counting its
+    /// output.
     pub steps: u64,
     /// The time at which the call started, in Unix milliseconds.
     pub now: u64,
@@ -161,12 +162,12 @@ pub struct Call<'a> {
     pub is_terminal: bool,
     /// Whether it is a part of a background job.
     pub is_background: bool,
-    /// For a program of the system, the [`busy_mounts`](crate::ProcessGroup::busy_mounts) of its
-    /// own group, which the system cannot look at while that runs.
+    /// Set for one of [`System::programs`]: the [`busy_mounts`](crate::ProcessGroup::busy_mounts)
+    /// of the calling group. The system cannot inspect that group while the group is running.
     pub busy_mounts: Vec<u32>,
     /// Whether a container runtime starts the program, without a shell.
     pub(crate) is_direct: bool,
-    /// Whether it is unknown, but the system [may have](System::may_have) it.
+    /// Whether the program is unknown, but the system [may have](System::may_have) it.
     pub(crate) may_exist: bool,
     /// `$?`
     pub(crate) last_status: u8,
@@ -184,7 +185,7 @@ pub(crate) enum Request {
     Return,
     Break(usize),
     Continue(usize),
-    /// Makes variables local to the function, before they are assigned.
+    /// Makes variables local to the function, and then assigns them.
     Local(Vec<(String, Option<String>)>),
     Trap {
         signals: Vec<String>,
@@ -234,10 +235,10 @@ impl Call<'_> {
         }
     }
 
-    /// Lets a program that may never end stop early.
+    /// Checks the limits on output and steps. A program that might never end calls this as it runs.
     ///
     /// # Errors
-    /// Aborts if the call has written or worked too much.
+    /// Aborts if the call has exceeded either limit.
     pub fn check_limits(&self) -> Result {
         if self.output_bytes > limits::TEXT_BYTES {
             Err(Abort::TooLarge.into())
@@ -268,7 +269,8 @@ impl Call<'_> {
     /// Reads a line of the standard input.
     ///
     /// # Errors
-    /// Waits for one, with this prompt if somebody types it.
+    /// Returns [`Stop::Wait`] until a line has arrived. If the input is a terminal, `prompt` is
+    /// shown meanwhile.
     pub fn read_line(&mut self, prompt: Prompt) -> Result<Line> {
         let line = self.input.take_line();
         self.prompt = (line.is_err() && self.input.is_terminal).then_some(prompt);
@@ -305,8 +307,8 @@ impl Call<'_> {
         Ok(())
     }
 
-    /// Runs another program after this call has returned, and takes its exit code. It inherits
-    /// what programs inherit of this environment.
+    /// Runs another program after this call has returned, and takes its exit code. That program
+    /// inherits `environment`, without the shell's state and the unexported variables.
     pub fn run_program(&mut self, environment: &Environment, arguments: Vec<String>) {
         self.request = Some(Request::Spawn {
             environment: environment.inherited(),

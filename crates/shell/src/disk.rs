@@ -133,8 +133,8 @@ impl Inode {
         self.changed_files(None)
     }
 
-    /// Likewise, without those that an earlier version of the directory has with the same contents.
-    /// The subdirectories that both share are not visited.
+    /// Like [`Inode::files`], but leaves out the files that have the same contents in `earlier`, an
+    /// earlier version of the directory. Unchanged subdirectories are not visited.
     #[must_use]
     pub fn changed_files(&self, earlier: Option<&Inode>) -> Vec<(String, &Data)> {
         let mut files = Vec::new();
@@ -180,7 +180,7 @@ impl Inode {
         })
     }
 
-    /// Returns the number of names in the longest path below it.
+    /// Returns the number of components in the longest path below it.
     pub(crate) fn height(&self) -> usize {
         self.entries()
             .map(|(_, entry)| entry.height() + 1)
@@ -207,13 +207,13 @@ impl Inode {
     }
 }
 
-/// Returns the names in a path.
+/// Returns the components of a path.
 pub(crate) fn components(path: &str) -> impl DoubleEndedIterator<Item = &str> {
     path.split('/')
         .filter(|name| !name.is_empty() && *name != ".")
 }
 
-/// Returns an absolute path without empty names, `.` or `..`. It does not look at any file.
+/// Returns an absolute path without empty components, `.` or `..`. It does not look at any file.
 #[must_use]
 pub fn normalize(path: &str) -> String {
     let mut names = Vec::new();
@@ -227,15 +227,15 @@ pub fn normalize(path: &str) -> String {
     format!("/{}", names.join("/"))
 }
 
-/// Returns what follows a directory in a path that is that directory or below it: nothing, or a
-/// slash and more.
+/// Strips `directory` from the start of `path`. The result is empty or starts with a slash. Returns
+/// `None` if `path` is neither that directory nor below it.
 #[must_use]
 pub fn strip_directory<'p>(path: &'p str, directory: &str) -> Option<&'p str> {
     let rest = path.strip_prefix(directory.trim_end_matches('/'))?;
     (rest.is_empty() || rest.starts_with('/')).then_some(rest)
 }
 
-/// Returns the directory and the last name of a path.
+/// Returns the directory and the last component of a path.
 pub(crate) fn split(path: &str) -> (&str, &str) {
     match path.trim_end_matches('/').rsplit_once('/') {
         Some((directory, name)) if directory.trim_matches('/').is_empty() => ("/", name),

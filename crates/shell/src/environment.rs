@@ -27,13 +27,14 @@ impl User {
 /// The user, working directory and variables of a process. Cloning it is cheap.
 #[derive(Clone)]
 pub struct Environment {
-    /// Whose permissions apply.
+    /// The user whose permissions apply.
     pub user: User,
     /// The absolute path of the working directory.
     pub directory: Rc<str>,
     /// Whether it has entered the mount namespace of its host, as with `nsenter`.
     pub is_in_host_namespace: bool,
-    /// What the working directory led to when it was entered. It is filled in before the next step.
+    /// The mount that the working directory resolved to when it was entered. After a change of
+    /// directory, it is `None` until the next step.
     pub(crate) directory_mount: Option<Rc<Mount>>,
     /// The permissions that new files do not get.
     pub umask: u32,
@@ -189,7 +190,8 @@ impl Environment {
         generator.u16(..1 << 15)
     }
 
-    /// Returns what another program starts with.
+    /// Returns the environment that a new program inherits: this one, without the shell's state and
+    /// the unexported variables.
     pub(crate) fn inherited(&self) -> Environment {
         let mut child = Environment {
             shell: Rc::default(),

@@ -25,7 +25,7 @@ pub enum Wait {
     Input,
     /// This time, in Unix milliseconds.
     Until(u64),
-    /// This time, at which it looks for news, as `tail -f` does. It never ends by itself.
+    /// This time, at which it checks for changes, as `tail -f` does. It never ends by itself.
     Poll(u64),
     /// Nothing that will ever happen.
     Forever,
@@ -38,7 +38,7 @@ pub enum Abort {
     UnknownProgram(String),
     /// It uses this option or construct, which is not implemented.
     Unsupported(String),
-    /// Likewise, for something that has no name, and has to be described.
+    /// Like [`Abort::Unsupported`], for a feature that has no name and is described instead.
     Described(tsunagu_i18n::Text),
     /// It exceeds the [`limits`](crate::limits) on steps, processes or recursion.
     TooLong,
@@ -64,7 +64,7 @@ impl Stop {
     }
 }
 
-/// Leaves a step early, after pushing the frames with which the process goes on at once.
+/// Ends a step early. The caller has pushed the frames with which the process continues at once.
 pub(crate) const END_OF_STEP: Stop = Stop::Wait(Wait::Until(0));
 
 /// The reason why a file operation failed. It is displayed as by `strerror`.

@@ -29,15 +29,15 @@ pub struct OpenFile {
     /// Its resolved path when it was opened.
     pub(crate) path: Rc<str>,
     number: u64,
-    /// The [`Mount::id`] and the disk of that path then.
+    /// The [`Mount::id`] and the disk of that path when the file was opened.
     pub(crate) mount: (u32, Rc<str>),
 }
 
 /// What [`Files::walk`] finds.
 pub struct Entry {
-    /// It starts with the path that was walked.
+    /// The entry's path, which starts with the path that was walked.
     pub path: String,
-    /// The number of names below that path.
+    /// The number of components below the path that was walked.
     pub depth: usize,
     /// The inode, or why it or the directory's entries cannot be read.
     pub inode: Result<Inode>,
@@ -52,7 +52,7 @@ pub struct Files<'a> {
     unreachable: Option<Mount>,
     environment: Environment,
     now: u64,
-    /// Counts on from the steps that the group has taken in this run.
+    /// The step count, which continues from the steps that the group has taken in this run.
     pub(crate) steps: Cell<u64>,
     /// The seed of `/dev/urandom`.
     pub(crate) seed: u64,
@@ -91,13 +91,13 @@ impl<'a> Files<'a> {
         self.now
     }
 
-    /// Returns the work so far.
+    /// Returns the number of [steps](limits::STEPS) so far.
     #[must_use]
     pub fn steps(&self) -> u64 {
         self.steps.get()
     }
 
-    /// Runs an action, and takes its changes back if it fails.
+    /// Runs an action, and rolls back its changes if it fails.
     pub fn atomically<T, E>(
         &mut self,
         action: impl FnOnce(&mut Self) -> std::result::Result<T, E>,
@@ -129,7 +129,7 @@ impl<'a> Files<'a> {
     }
 
     /// Returns a mount of what a path leads to, as for `mount --bind`. Its target is that path,
-    /// resolved. The last name need not exist.
+    /// resolved. The last component need not exist.
     pub fn bind(&self, path: &str) -> Result<Mount> {
         let target = self.resolve(path, true)?;
         let (mount, source) = self.locate(&target)?;
@@ -174,8 +174,8 @@ impl<'a> Files<'a> {
         Ok((self.disks.get_mut(&disk).ok_or(Errno::Io)?, path))
     }
 
-    /// Returns the absolute path without symbolic links, except in the last name unless `follow`.
-    /// That name need not exist.
+    /// Returns the absolute path with symbolic links resolved. A link in the last component is
+    /// resolved only if `follow` is set. That component need not exist.
     pub fn resolve(&self, path: &str, follow: bool) -> Result<String> {
         const MAX_LINKS: usize = 8;
         const MAX_NAME: usize = 255;

@@ -21,9 +21,10 @@ pub struct ProcessGroup {
     pub suspends_polling: bool,
     /// Whether a shell script starts the program, instead of a container runtime.
     pub has_entry_point: bool,
-    /// Whether the output is no terminal although the input is one, as with `docker exec -i`.
+    /// Whether the output is not a terminal even if the input is, as with `docker exec -i`.
     pub is_output_piped: bool,
-    /// Counts what makes an iteration of a loop more than polling.
+    /// Counts side effects, such as output and file writes. An iteration of a loop that has any is
+    /// not mere polling.
     pub(crate) effects: u64,
     /// While a process runs, its entry is `None`.
     pub(crate) processes: BTreeMap<Pid, Option<Box<Process>>>,
@@ -119,7 +120,7 @@ impl ProcessGroup {
         self.all().filter(|it| it.is_suspended()).count()
     }
 
-    /// Returns whether such a loop would go on with these files.
+    /// Returns whether a suspended polling loop would resume with these files.
     #[must_use]
     pub fn sees_change(&self, disks: &Disks, mounts: &[Mount]) -> bool {
         self.all().any(|it| it.sees_change(disks, mounts))
@@ -230,7 +231,8 @@ impl ProcessGroup {
             .unwrap_or(Wait::Forever)
     }
 
-    /// Returns what ends the first wait of the background jobs, or of the other processes.
+    /// Returns the wait that ends first among the background jobs if `is_background` is set, or
+    /// else among the foreground processes.
     pub(crate) fn earliest_wait(&self, is_background: bool) -> Option<Wait> {
         let processes = self.all().filter(|it| it.is_background == is_background);
         processes
@@ -263,7 +265,8 @@ impl ProcessGroup {
             .find_map(|it| Some((it.prompt.as_ref()?, it.status)))
     }
 
-    /// Returns whether an interactive shell or such a program is waiting for a new command.
+    /// Returns whether an interactive shell or a program with a [`Prompt`] is waiting for a new
+    /// command.
     #[must_use]
     pub fn is_at_prompt(&self) -> bool {
         if let Some((prompt, _)) = self.program_prompt() {

@@ -1,7 +1,8 @@
-//! Keeps from `brush-parser` 0.4 what it cannot take. It recurses for every construct, backtracks
-//! exponentially in nested ones, and panics on a number that overflows.
+//! Rejects input that `brush-parser` 0.4 cannot handle safely. That parser recurses for every
+//! construct, backtracks exponentially in nested ones, and panics on a number that overflows.
 //!
-//! Each function checks the exact input of one of its entry points, and returns its cost in steps.
+//! Each function checks the exact input of one of the parser's entry points, and returns the cost
+//! of parsing it, in steps.
 
 use crate::error::{Abort, Result, Stop};
 use crate::limits::{CONSTRUCTS, NESTING, STEPS};
@@ -117,7 +118,7 @@ pub(crate) fn word(text: &str, is_document: bool) -> Result<u64> {
     Ok(2 + reads / 4)
 }
 
-/// Checks a word for the parser of brace expansions, of which it has at most `count`.
+/// Checks a word, which has at most `count` brace expansions, for the parser of brace expansions.
 pub(crate) fn braces(text: &str, count: usize) -> Result<u64> {
     require(count <= NESTING && !text.split(['{', '.']).skip(1).any(is_long_number))?;
     Ok(text.len() as u64 * 3_u64.pow(count as u32) / 4)

@@ -4,7 +4,7 @@
 use crate::error::{Result, Stop};
 use brush_parser::{TokenizerError, TokenizerOptions, uncached_tokenize_str, unquote_str};
 
-/// Starts the word that stands for a document. Its index follows.
+/// Starts the placeholder word for a here-document. The index of the document follows.
 pub(crate) const DOCUMENT: char = '\u{1}';
 /// Stands for `<<` in arithmetic.
 pub(crate) const SHIFT: &str = "\u{2}";

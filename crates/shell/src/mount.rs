@@ -48,13 +48,13 @@ impl Mount {
         self.id != 0
     }
 
-    /// Returns the type of file system as which it shows its disk.
+    /// Returns the file system type that is shown for this mount of `disk`.
     #[must_use]
     pub fn format(&self, disk: &Disk) -> &'static str {
         self.server.as_ref().map_or(disk.format, |_| NFS)
     }
 
-    /// Returns the source that `df` and `mount` show. That of an NFS mount includes the path.
+    /// Returns the source that `df` and `mount` show. For an NFS mount, it includes the path.
     pub(crate) fn device(&self, disk: &Disk) -> String {
         let device = self.server.as_deref().unwrap_or(&disk.device);
         let is_export = self.format(disk) == NFS && (self.source != "/" || device.ends_with(':'));
@@ -72,7 +72,8 @@ impl Mount {
     /// Adds this mount to a table, and creates its mount point on the disk that it covers.
     ///
     /// # Errors
-    /// Fails if the source is missing, or if only one of the two is a directory.
+    /// Fails if the source is missing, or if only one of the source and the mount point is a
+    /// directory.
     pub fn attach(self, disks: &mut Disks, mounts: &mut Vec<Mount>) -> Result<(), Errno> {
         let source = disks
             .get(&self.disk)

@@ -20,7 +20,8 @@ impl Call<'_> {
     /// means `-n 5`. Long options follow after spaces, as in `"fn: follow=f lines=n"`.
     ///
     /// # Errors
-    /// Apart from a typo, any other option is unsupported, because the real program may have it.
+    /// An option that is not in `spec` is unsupported, because the real program may have it. Only a
+    /// typo of a known long option is an ordinary error.
     pub fn options(&self, spec: &str) -> Result<Options> {
         self.parse_options(self.arguments, spec)
     }
@@ -136,8 +137,8 @@ impl Options {
 
 /// Returns whether the name of a program or an option is a typo of another.
 ///
-/// Nobody can list all names, and many are one edit apart, such as `sed` and `seq`. So a short name
-/// counts only with letters that are swapped, doubled or left out.
+/// There is no complete list of real names, and many are one edit apart, such as `sed` and `seq`. A
+/// short name therefore counts as mistyped only if letters are swapped, doubled or left out.
 #[must_use]
 pub fn is_slip(typed: &str, meant: &str) -> bool {
     if typed.len().abs_diff(meant.len()) > 1 || strsim::osa_distance(typed, meant) > 1 {

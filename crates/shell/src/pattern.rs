@@ -94,7 +94,8 @@ pub(crate) fn regex(pattern: &str, ignores_case: bool) -> Result<Regex> {
         .map_err(|error| Stop::unsupported(format!("/{pattern}/ ({error})")))
 }
 
-/// Decodes escapes such as `\n`, `\101` and `\x41`. The result ends at `\c`, which is reported.
+/// Decodes escapes such as `\n`, `\101` and `\x41`. Decoding stops at `\c`, and the returned flag
+/// says whether it did.
 pub(crate) fn unescape(text: &str) -> (Vec<u8>, bool) {
     let (mut decoded, mut bytes) = (Vec::new(), text.bytes().peekable());
     while let Some(byte) = bytes.next() {

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The longest iteration that is suspended, in milliseconds. The loop goes on as soon as a file
-/// changes, so it can be this much too early.
+/// changes, so it can resume up to this much earlier than a real loop would.
 pub(crate) const MAX_PERIOD: u64 = 1_000;
 
 /// The programs that depend on nothing but their arguments, their input and the files.
@@ -28,7 +28,7 @@ pub(crate) const PURE_PROGRAMS: [&str; 13] = [
     "wc",
 ];
 
-/// Everything that a process can see of the files.
+/// A snapshot of the files that a process can see.
 #[derive(PartialEq)]
 pub struct View(Vec<(Mount, Option<Inode>)>);
 
@@ -37,7 +37,7 @@ fn root<'d>(disks: &'d Disks, mount: &Mount) -> Option<&'d Inode> {
 }
 
 impl View {
-    /// Records what some mounts show. Nothing is copied.
+    /// Records the contents of these mounts. The inodes are shared, not copied.
     pub fn new<'m>(disks: &Disks, mounts: impl Iterator<Item = &'m Mount>) -> View {
         View(
             mounts
@@ -46,7 +46,7 @@ impl View {
         )
     }
 
-    /// Returns whether they still show the same.
+    /// Returns whether the mounts and their contents are still the same as in this snapshot.
     pub fn is_current<'m>(&self, disks: &Disks, mounts: impl Iterator<Item = &'m Mount>) -> bool {
         let seen = self.0.iter().map(|(mount, root)| (mount, root.as_ref()));
         seen.eq(mounts.map(|it| (it, root(disks, it))))
@@ -57,9 +57,10 @@ impl View {
 #[derive(Clone)]
 pub(crate) struct Iteration {
     pub(crate) started_at: u64,
-    /// The effects of the group so far.
+    /// The group's count of side effects when the iteration started.
     pub(crate) effects: u64,
-    /// All that it depends on, if the iteration before it was short and had no effect.
+    /// Everything that the iteration depends on. It is recorded only if the previous iteration was
+    /// short and had no side effect.
     pub(crate) state: Option<Rc<State>>,
 }
 

@@ -36,11 +36,11 @@ pub(crate) struct Process {
     pub(crate) blocker: Option<Blocker>,
     /// The outputs of the substitutions in the command that is being expanded.
     pub(crate) substitutions: Vec<String>,
-    /// The exit code of the last of them.
+    /// The exit code of the last of those substitutions.
     pub(crate) substitution_status: u8,
     /// The handler of each signal, such as `EXIT`.
     pub(crate) traps: BTreeMap<String, String>,
-    /// That of its program, while that waits for a line.
+    /// The prompt of the process's program, while that program waits for a line.
     pub(crate) prompt: Option<Prompt>,
     pub(crate) is_interactive: bool,
     pub(crate) is_background: bool,
@@ -101,7 +101,7 @@ pub(crate) enum Frame {
     /// Ends a function or a sourced file, and restores the caller's arguments if it had its own.
     Return(Option<Vec<String>>),
     RestoreVariable(Rc<str>, Variable),
-    /// Ends the handler of a signal, and gives `$?` this value back.
+    /// Ends the handler of a signal, and restores `$?` to this value.
     EndTrap(u8),
     /// Ends the process, with the current status unless one is given.
     Exit(Option<u8>),
@@ -276,7 +276,7 @@ impl Process {
         }
     }
 
-    /// Returns a frame that gives a variable its present value back.
+    /// Returns a frame that restores a variable to its current value.
     pub(crate) fn save_variable(&mut self, name: &str) -> Frame {
         Frame::RestoreVariable(name.into(), self.environment.variable_mut(name).clone())
     }

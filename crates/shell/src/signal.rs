@@ -1,4 +1,5 @@
-//! SIGTERM to the program of a group. That acts as PID 1, which ignores it unless it has a handler.
+//! Sends SIGTERM to the program of a group. The program acts as PID 1, so it ignores the signal
+//! unless it has a handler.
 //!
 //! Source: `pid_namespaces(7)`, and the behavior of Bash 5, dash and BusyBox as PID 1.
 //!
@@ -14,10 +15,11 @@ pub(crate) const EXIT: &str = "EXIT";
 pub(crate) const TERM: &str = "TERM";
 
 impl ProcessGroup {
-    /// Sends SIGTERM. It ends a `wait`, but a `trap` waits for any other command in the foreground.
+    /// Sends SIGTERM. The signal interrupts `wait`. During any other foreground command, the `trap`
+    /// handler runs only after that command has ended.
     ///
     /// A caller that cannot let that time pass gives a `deadline` in Unix milliseconds. If the
-    /// command would wake up before that, the `trap` runs at once.
+    /// command would wake up before the deadline, the handler runs at once.
     pub fn terminate(&mut self, deadline: Option<u64>) {
         let is_early = matches!(
             (self.earliest_wait(false), deadline),

@@ -145,7 +145,7 @@ pub(crate) fn is_builtin(name: &str) -> bool {
     lookup(BUILTINS, name).is_some()
 }
 
-/// Returns a command line that has these words.
+/// Quotes each word for the shell, and joins them into a command line.
 #[must_use]
 pub fn quote_all(words: &[String]) -> String {
     Vec::from_iter(words.iter().flat_map(|word| shlex::try_quote(word))).join(" ")

@@ -15,8 +15,8 @@ use crate::{Host, Release, utc};
 use std::collections::BTreeMap;
 use tsunagu_shell::{Call, Files};
 
-/// Prepares the data directory of a server with these arguments. Returns `None` if it already has
-/// a database, on which the variables then have no effect.
+/// Prepares the data directory of a server with these arguments. Returns `None` if the directory
+/// already has a database. The image's environment variables then have no effect.
 pub(crate) fn initialize(
     call: &mut Call<'_>,
     host: &mut impl Host,

@@ -26,8 +26,8 @@ const REMOVED_OPTIONS: [(&str, (u32, u32)); 2] = [
 #[derive(Clone)]
 struct LockDeadline(u64);
 
-/// Starts the server on its data directory, or fails with the log of the real one. While another
-/// server uses the directory, it waits.
+/// Starts the server on its data directory, or fails with the log that a real server would print.
+/// While another server uses the directory, it waits.
 pub(crate) fn start(
     call: &mut Call<'_>,
     host: &mut impl Host,

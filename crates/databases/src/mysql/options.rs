@@ -66,8 +66,8 @@ impl ServerOptions {
     }
 }
 
-/// Returns the options in some groups of all option files, each as `name` or `name=value`. Spaces
-/// separate the `groups`, and `home` is the directory of `.my.cnf`.
+/// Returns the options that the option files have in `groups`, each as `name` or `name=value`.
+/// Spaces separate the `groups`, and `home` is the directory of `.my.cnf`.
 pub(super) fn read_option_files(
     files: &Files<'_>,
     home: &str,

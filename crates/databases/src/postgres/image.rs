@@ -18,8 +18,8 @@ const HOME: &str = "/var/lib/postgresql";
 const INIT_CLIENT: &str =
     r#"PGHOST= psql -v ON_ERROR_STOP=1 -U "$POSTGRES_USER" -d "$POSTGRES_DB" -f "$f""#;
 
-/// Prepares `PGDATA` for a server with these arguments. Returns `None` if it already has a
-/// database, on which the variables then have no effect.
+/// Prepares `PGDATA` for a server with these arguments. Returns `None` if the directory already has
+/// a database. The image's environment variables then have no effect.
 pub(crate) fn initialize(
     call: &mut Call<'_>,
     host: &mut impl Host,

@@ -14,17 +14,18 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use tsunagu_shell::{Call, Files};
 
-/// What the variables of the image ask for. PostgreSQL calls a data directory a cluster.
+/// The settings for a new data directory, from the image's environment variables. PostgreSQL calls
+/// a data directory a cluster.
 pub(super) struct NewCluster {
     pub(super) superuser: String,
     pub(super) password: Option<String>,
-    /// It is created beside `postgres` and the templates.
+    /// The database to create besides `postgres` and the templates.
     pub(super) database: String,
     /// How other machines authenticate, such as `scram-sha-256`.
     pub(super) method: String,
 }
 
-/// Fills the server's data directory. Fails if that has any entry, even `lost+found`.
+/// Fills the server's data directory. Fails if the directory has any entry, even `lost+found`.
 pub(super) fn run(
     call: &mut Call<'_>,
     server: &Server,

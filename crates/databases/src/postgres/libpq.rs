@@ -35,8 +35,8 @@ pub(super) enum MissingPassword {
 pub(super) struct LoginMessage(pub(super) String);
 
 impl Parameters {
-    /// Takes each parameter from the command line, or else from its variable, or else its default.
-    /// Fails if no user is given, and that of the process has no name.
+    /// Takes each parameter from the command line, or else from its environment variable, or else
+    /// its default. Fails if no user is given, and the user of the process has no name.
     pub(super) fn new(
         call: &Call<'_>,
         host: &mut impl Host,

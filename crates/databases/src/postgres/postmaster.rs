@@ -23,7 +23,7 @@ const METHODS: &str = "trust md5 password scram-sha-256";
 /// The message of a `FATAL` error, with the lines of its detail and its hint.
 struct Fatal(String);
 
-/// Starts the server on its data directory, or fails with the log of the real one.
+/// Starts the server on its data directory, or fails with the log that a real server would print.
 pub(crate) fn start(
     call: &mut Call<'_>,
     host: &mut impl Host,
@@ -80,8 +80,8 @@ pub(crate) fn shut_down(server: &mut Server, files: &mut Files<'_>) {
     server.phase = Phase::Stopped;
 }
 
-/// Stops a server whose lock file is gone, as when a second one on its files has shut down. The
-/// real one looks once a minute. Here, that minute starts when the file goes missing.
+/// Stops a server whose lock file is gone, as when a second server on the same files has shut down.
+/// A real server checks once a minute. Here, that minute starts when the file goes missing.
 pub(crate) fn check_lock_file(server: &mut Server, files: &Files<'_>) {
     let Err(errno @ Errno::NotFound) = files.stat(&server.directory.file(LOCK_FILE)) else {
         server.timer = None;

@@ -19,7 +19,7 @@ pub(super) struct Format {
     pub(super) has_only_tuples: bool,
 }
 
-/// A result with what surrounds it.
+/// A query result with its title and footer.
 pub(super) struct Listing {
     pub(super) title: Option<String>,
     pub(super) result: ResultSet,
@@ -28,7 +28,7 @@ pub(super) struct Listing {
 }
 
 impl Listing {
-    /// Creates one that ends with its number of rows.
+    /// Creates a listing whose footer is the number of rows.
     pub(super) fn new(title: Option<&str>, result: ResultSet) -> Listing {
         Listing {
             title: title.map(Into::into),

@@ -14,7 +14,7 @@ pub(crate) struct Memory {
     pub(super) keys: Rc<Keys>,
     /// The changes since the last snapshot.
     pub(super) changes: u64,
-    /// The time of that snapshot or of the start, in Unix milliseconds.
+    /// The time of the last snapshot, or else of the server's start, in Unix milliseconds.
     pub(super) saved_at: u64,
     /// Whether the last snapshot in the background has failed.
     pub(super) has_save_failed: bool,
@@ -65,7 +65,7 @@ impl Memory {
         count
     }
 
-    /// Removes the keys whose time has come. That does not count as a change.
+    /// Removes the keys that have expired. That does not count as a change.
     pub(super) fn expire(&mut self, now: u64) {
         // Checking first avoids a copy of the shared keys.
         if self.next_expiry().is_some_and(|time| time <= now) {

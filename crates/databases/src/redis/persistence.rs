@@ -56,7 +56,7 @@ pub(super) fn load(server: &mut Server, files: &Files<'_>, now: u64) -> Attempt 
     Ok(())
 }
 
-/// Creates the append-only file of a server that is starting, if it is to have one. Fails unless
+/// Creates the append-only file of a server that is starting, if that file is enabled. Fails unless
 /// the server can write to it.
 pub(super) fn open_append_only_file(
     server: &mut Server,
@@ -80,7 +80,7 @@ pub(super) fn open_append_only_file(
     Err(server.fatal(now, format!("# {problem}: {errno}")))
 }
 
-/// Brings the append-only file up to date, if the server is to have one, and remembers any error.
+/// Brings the append-only file up to date, if it is enabled, and remembers any error.
 pub(super) fn update_append_only_file(server: &mut Server, files: &mut Files<'_>) {
     server.redis.append_error = if server.redis.settings.appends() {
         write_append_only_file(server, files).err()
@@ -89,7 +89,7 @@ pub(super) fn update_append_only_file(server: &mut Server, files: &mut Files<'_>
     };
 }
 
-/// Updates the append-only file after a command, unless that has been deleted. The real server
+/// Updates the append-only file after a command, unless the file has been deleted. The real server
 /// then goes on writing to a file without a name, and loses everything when it restarts.
 pub(super) fn append_change(server: &mut Server, files: &mut Files<'_>) {
     if files.stat(&append_only_file(server)).is_ok() {

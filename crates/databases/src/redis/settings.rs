@@ -47,7 +47,8 @@ const SETTINGS: &[Setting] = &[
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(super) struct Settings(BTreeMap<&'static str, String>);
 
-/// A snapshot is due once both have been reached since the last one.
+/// A rule of the `save` setting. A snapshot is due once both `seconds` have passed and `changes`
+/// have been made since the last snapshot.
 pub(super) struct SavePoint {
     pub(super) seconds: u64,
     pub(super) changes: u64,

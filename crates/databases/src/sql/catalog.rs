@@ -23,8 +23,8 @@ pub(crate) struct Catalog {
 }
 
 impl Catalog {
-    /// Returns the text of its file. That has room to grow, so that a full disk does not refuse a
-    /// change of a few digits.
+    /// Returns the text of its file. The text is padded, so that a change of a few digits still
+    /// fits on a full disk.
     pub(crate) fn encode(&self) -> String {
         const PAGE_BYTES: usize = 512;
         let text = serde_json::to_string(self).unwrap_or_default();
@@ -78,8 +78,8 @@ pub(crate) struct Table {
 }
 
 impl Table {
-    /// Returns the indexes of the columns with a key, in the order in which a server checks those:
-    /// the primary key first, and in MySQL then the keys that cannot be `NULL`.
+    /// Returns the indexes of the columns with a key, in the order in which a server checks the
+    /// keys: the primary key first, and in MySQL then the keys that cannot be `NULL`.
     pub(super) fn key_columns(&self, release: &Release) -> Vec<usize> {
         let mut indexes: Vec<usize> = (0..self.columns.len())
             .filter(|&index| self.columns[index].key.is_some())
@@ -117,7 +117,7 @@ pub(crate) struct Column {
 }
 
 impl Column {
-    /// Creates one without constraints and without a default.
+    /// Creates a column without constraints and without a default.
     pub(super) fn new(name: &str, ty: Type) -> Column {
         Column {
             name: name.into(),

@@ -1,4 +1,4 @@
-//! Evaluates conditions, in SQL's logic of three values. A truth of `None` is `NULL`.
+//! Evaluates conditions, in SQL's three-valued logic. A truth value of `None` is `NULL`.
 //!
 //! Not modeled: `BETWEEN`, `ILIKE`, regular expressions, and escapes in the pattern of `LIKE`.
 

@@ -28,7 +28,8 @@ impl<'a> UniqueIndex<'a> {
         Ok(UniqueIndex { release, taken })
     }
 
-    /// Takes the keys of a new or changed row. Rejects one that violates any constraint.
+    /// Adds the keys of a new or changed row to the index. Rejects a row that violates any
+    /// constraint.
     pub(super) fn admit(&mut self, open: &OpenTable, row: &Row) -> Result {
         check_required(open, row, None)?;
         for (index, key) in keys(&open.table, row, self.release)? {

@@ -53,7 +53,7 @@ impl DataDirectory {
         }
     }
 
-    /// Returns whether MySQL overlooks one of its entries.
+    /// Returns whether MySQL ignores the entry `name` of the data directory.
     pub(crate) fn ignores(&self, name: &str) -> bool {
         name.starts_with('.')
             || has_word(&self.ignored, name)

@@ -20,7 +20,8 @@ pub(crate) enum Error {
     TooLarge,
 }
 
-/// An error in the words of each server. Those of a server that cannot give it are empty.
+/// An error, with the message of each server. The fields of a server that never gives this error
+/// are empty.
 #[derive(Default)]
 pub(crate) struct Rejection {
     /// PostgreSQL's message, without `ERROR:`. Further lines have its detail and its hint.
@@ -34,7 +35,7 @@ pub(crate) struct Rejection {
 }
 
 impl Error {
-    /// Creates a rejection in the words of PostgreSQL.
+    /// Creates a rejection with PostgreSQL's message.
     pub(crate) fn postgres(message: impl Display) -> Error {
         Error::Rejected(Rejection {
             postgres: message.to_string(),
@@ -52,7 +53,7 @@ impl Error {
         Error::Unsupported(Some(localized!("{part}", "{part}")))
     }
 
-    /// Adds the words of MySQL to a rejection.
+    /// Adds MySQL's error code and message to a rejection.
     pub(super) fn or_mysql(mut self, code: &'static str, message: impl Display) -> Error {
         if let Error::Rejected(rejection) = &mut self {
             rejection.code = code;
@@ -69,7 +70,8 @@ impl Error {
         self
     }
 
-    /// Turns a rejection into a gap that quotes it, where a real server may answer otherwise.
+    /// Turns a rejection into [`Error::Unsupported`], which quotes its message. This is for cases
+    /// in which a real server may answer differently.
     pub(super) fn into_unsupported(self, release: &Release) -> Error {
         match self {
             Error::Rejected(rejection) if release.is_postgres() => {

@@ -40,7 +40,8 @@ impl<'a> Scope<'a> {
         }
     }
 
-    /// Creates one for checking an expression before any row is read.
+    /// Creates a scope in which every column is `NULL`, for checking an expression before any row
+    /// is read.
     pub(super) fn of_nulls(columns: &'a [Column]) -> Scope<'a> {
         Scope::new(columns, &[])
     }
@@ -69,8 +70,8 @@ impl Transaction<'_, '_> {
         }
     }
 
-    /// Evaluates an expression that is no condition, unless that is in parentheses. The servers and
-    /// `sqlparser` each group `a < b = c` differently.
+    /// Evaluates an operand. A condition is supported as an operand only in parentheses, because
+    /// the servers and `sqlparser` each group `a < b = c` differently.
     pub(super) fn operand(&mut self, expression: &Expr, scope: Scope<'_>) -> Result<Value> {
         let scope = scope.deeper()?;
         let value = match expression {

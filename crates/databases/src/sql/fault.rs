@@ -1,6 +1,6 @@
-//! The errors with which the real servers reject a statement, in the words of each.
+//! The errors with which the real servers reject a statement, with the message of each server.
 //!
-//! Source: the messages of PostgreSQL 16 and MySQL 8.4. MariaDB gets the words of MySQL.
+//! Source: the messages of PostgreSQL 16 and MySQL 8.4. MariaDB gets MySQL's messages.
 
 use super::Error;
 use super::catalog::{Column, Key};
@@ -91,7 +91,8 @@ pub(super) fn disk_full(file: &str) -> Error {
     Error::postgres(postgres).or_mysql("1114 (HY000)", format!("The table '{table}' is full"))
 }
 
-/// The rows of an `INSERT` have a number of `values` that differs from that of its `columns`.
+/// The error for an `INSERT` whose number of `values` in a row differs from its number of
+/// `columns`.
 pub(super) fn wrong_value_count(values: usize, columns: usize) -> Error {
     let postgres = if values > columns {
         "INSERT has more expressions than target columns"

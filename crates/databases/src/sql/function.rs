@@ -1,4 +1,4 @@
-//! The functions, and MySQL's system variables, that show which server answers or make up data.
+//! The functions, and MySQL's system variables, that identify the server or generate data.
 //!
 //! Not modeled: all others. `count` is a part of [`select`](super::select).
 
@@ -19,7 +19,7 @@ pub(super) struct FunctionCall<'e> {
 }
 
 impl<'e> FunctionCall<'e> {
-    /// Returns `None` if the expression is no such call.
+    /// Returns `None` if the expression is not a function call of this form.
     pub(super) fn of(expression: &'e Expr, release: &Release) -> Option<FunctionCall<'e>> {
         let Expr::Function(ast::Function {
             name,
@@ -127,7 +127,7 @@ impl Transaction<'_, '_> {
     }
 }
 
-/// Joins the texts of values, or returns `NULL` if one of them is. A Boolean is unsupported,
+/// Joins the texts of values, or returns `NULL` if any value is `NULL`. A Boolean is unsupported,
 /// because it would become `true` and not `t`.
 pub(super) fn concatenate(values: &[Value]) -> Result<Value> {
     if values.iter().any(|value| value.class == Class::Boolean) {

@@ -9,7 +9,8 @@ use crate::gap::Gap;
 use std::collections::BTreeMap;
 
 impl Transaction<'_, '_> {
-    /// Makes a database the current one. Rejects one that is unknown, or not the account's.
+    /// Makes a database the current one. Rejects one that is unknown, or that the account may not
+    /// use.
     pub(crate) fn enter(&mut self, database: &str) -> Result {
         // A client may enter a system database of MySQL, though it can read nothing there.
         let is_mysql_system =
@@ -22,7 +23,8 @@ impl Transaction<'_, '_> {
         Ok(())
     }
 
-    /// Returns the tables of a database by name. Rejects one that is unknown, or not the account's.
+    /// Returns the tables of a database by name. Rejects a database that is unknown, or that the
+    /// account may not use.
     pub(crate) fn tables(&mut self, database: &str) -> Result<&mut BTreeMap<String, Table>> {
         let path = self.directory.database(database);
         if self.database_exists(database)? && !self.files.is_directory(&path) {
@@ -32,7 +34,8 @@ impl Transaction<'_, '_> {
         tables.ok_or_else(|| fault::unknown_database(database))
     }
 
-    /// Returns whether a database exists. Fails for one that is the system's, or not the account's.
+    /// Returns whether a database exists. Fails for a system database, and for one that the account
+    /// may not use.
     pub(super) fn database_exists(&self, database: &str) -> Result<bool> {
         let lower = database.to_lowercase();
         if self.release.system_databases().contains(&lower.as_str()) {

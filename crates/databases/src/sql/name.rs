@@ -12,7 +12,7 @@ use sqlparser::ast::Ident;
 /// The length up to which no server shortens or refuses a name.
 const MAX_NAME_BYTES: usize = 63;
 
-/// Returns whether a name can be that of a file.
+/// Returns whether a name is safe to use as a file name.
 pub(crate) fn is_simple_name(name: &str) -> bool {
     let is_allowed = |character: char| character.is_alphanumeric() || "_- ".contains(character);
     (1..=MAX_NAME_BYTES).contains(&name.len()) && name.chars().all(is_allowed)

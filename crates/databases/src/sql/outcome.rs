@@ -58,7 +58,7 @@ pub(crate) struct Field {
 }
 
 impl ResultSet {
-    /// Creates one whose values are all text, and never `NULL`.
+    /// Creates a result set whose values are all text, and never `NULL`.
     pub(crate) fn of<const N: usize>(
         names: [&str; N],
         rows: impl IntoIterator<Item = [impl Display; N]>,

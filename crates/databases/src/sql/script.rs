@@ -50,7 +50,7 @@ impl Buffer {
     }
 
     /// Takes text from the start of `input`, up to and including the next terminator, and returns
-    /// that. Returns `None` once `input` is used up.
+    /// the terminator. Returns `None` once `input` is used up.
     pub(crate) fn scan(&mut self, input: &mut &str) -> Option<Terminator> {
         while let Some(character) = input.chars().next() {
             if let Some(terminator) = self.terminator(character) {

@@ -1,7 +1,8 @@
 //! Reads the [statements](super::statement) that are simulated.
 //!
 //! They are read clause by clause with `sqlparser`, instead of from its tree of a whole statement.
-//! A clause that is not asked for is then left over, and can never be ignored by mistake.
+//! A clause that is not simulated then remains as unread input, so it can never be ignored by
+//! mistake.
 //!
 //! Not modeled: most syntax errors. What cannot be read here may still be valid, so it is
 //! unsupported and not rejected.

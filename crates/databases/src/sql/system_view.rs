@@ -14,7 +14,7 @@ use crate::rows::Row;
 const SYSTEM_TABLES: &str = include_str!("../postgres/system-tables.txt");
 
 impl Transaction<'_, '_> {
-    /// Returns the contents of one of the two, or `None` for any other name.
+    /// Returns the contents of `pg_database` or `pg_tables`, or `None` for any other name.
     pub(super) fn system_view(&self, table: &TableName) -> Option<Relation> {
         let schema = table.qualifier.as_ref();
         if !self.release.is_postgres() || schema.is_some_and(|schema| schema.value != "pg_catalog")

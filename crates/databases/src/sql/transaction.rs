@@ -66,8 +66,9 @@ impl<'a, 'f> Transaction<'a, 'f> {
         })
     }
 
-    /// Runs and commits the statements of one request. `outcomes` gets those that have succeeded,
-    /// even if a later one takes them back. It stays empty if the commit fails.
+    /// Runs and commits the statements of one request. `outcomes` gets the outcome of each
+    /// statement that succeeds, even if a later error rolls it back. It stays empty if the commit
+    /// fails.
     pub(crate) fn run(mut self, text: &str, outcomes: &mut Vec<Outcome>) -> Result {
         self.spend(text.len() as u64)?;
         let statements = parse(text, self.release)?;
@@ -118,7 +119,7 @@ impl<'a, 'f> Transaction<'a, 'f> {
         self.changes.insert(path, Some(open.rows));
     }
 
-    /// Raises the sequence of a table to at least `id`. No rollback takes that back.
+    /// Raises the sequence of a table to at least `id`. A rollback does not undo this.
     pub(super) fn advance_sequence(&mut self, open: &mut OpenTable, id: i64) {
         open.table.sequence = open.table.sequence.max(id);
         let copy_to = |catalog: &mut Catalog| {

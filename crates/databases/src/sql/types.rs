@@ -119,7 +119,7 @@ impl Type {
         BaseType::find(spelling, release)?.with_arguments(&arguments?, release)
     }
 
-    /// Returns the characters of a `CHAR` or a `VARCHAR`.
+    /// Returns the declared length of a `CHAR` or a `VARCHAR`, in characters.
     pub(super) fn declared_length(&self) -> Option<usize> {
         self.size
             .filter(|_| self.class.is_text() && self.name != "text")

@@ -1,6 +1,7 @@
 //! Values, and how they compare. A value is kept as the text that a client shows.
 //!
-//! Not modeled: collations. A comparison is unsupported if the usual ones could disagree on it.
+//! Not modeled: collations. A comparison is unsupported if the common collations could disagree on
+//! it.
 
 use super::types::{Class, Type};
 use super::{Error, Result};
@@ -37,7 +38,7 @@ impl Value {
         }
     }
 
-    /// Creates one of the type `text`, which is `NULL` for `None`.
+    /// Creates a value of the type `text`, which is `NULL` for `None`.
     pub(super) fn nullable_text(text: Option<String>) -> Value {
         Value {
             class: Class::Text,
@@ -83,7 +84,7 @@ impl Value {
         })
     }
 
-    /// Returns its text without the spaces that pad a `CHAR`. That of `NULL` is empty.
+    /// Returns its text without the spaces that pad a `CHAR`. For `NULL`, it is empty.
     pub(super) fn unpadded(&self) -> &str {
         let text = self.text.as_deref().unwrap_or_default();
         if self.class == Class::Character {
@@ -121,7 +122,7 @@ impl Value {
         Ok(Some(left_key.cmp(&right_key)))
     }
 
-    /// Returns what it is compared by, or `None` for `NULL`.
+    /// Returns the key by which this value is compared, or `None` for `NULL`.
     pub(super) fn sort_key(&self, release: &Release) -> Result<Option<SortKey>> {
         if self.text.is_none() {
             return Ok(None);

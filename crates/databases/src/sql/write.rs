@@ -111,7 +111,8 @@ impl Transaction<'_, '_> {
         Ok(cell)
     }
 
-    /// Lets MySQL go on counting after the ID in a row. A sequence of PostgreSQL ignores the rows.
+    /// In MySQL, raises the table's `AUTO_INCREMENT` counter to the ID in `row`. Does nothing in
+    /// PostgreSQL, whose sequences ignore explicit IDs.
     pub(super) fn count_on_from(&mut self, open: &mut OpenTable, row: &Row) {
         if !self.release.is_postgres()
             && let Some(index) = open.table.sequence_column()

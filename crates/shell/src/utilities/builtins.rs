@@ -210,8 +210,8 @@ pub(super) fn set(call: &mut Call<'_>, _: &mut Files<'_>) -> Result {
     Ok(())
 }
 
-/// Applies arguments such as `-eu` and `+o pipefail`. Returns the other arguments, and those of
-/// the letters `extra` that were given.
+/// Applies arguments such as `-eu` and `+o pipefail`. Returns the remaining arguments, and which of
+/// the option letters in `extra` were given.
 pub(super) fn set_options<'a>(
     options: &mut String,
     arguments: &'a [String],

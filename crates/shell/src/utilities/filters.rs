@@ -21,7 +21,8 @@ pub(super) fn lines(text: &str) -> impl DoubleEndedIterator<Item = &str> {
     text.split_terminator('\n')
 }
 
-/// Counts the worst case of searching `bytes` of text, for the first match or for all.
+/// Counts the worst-case cost of a regex search against the step limit. The search covers `bytes`
+/// of text, and finds all matches if `is_global` is set.
 pub(super) fn pay_for_search(
     files: &Files<'_>,
     regex: &Regex,

@@ -60,7 +60,8 @@ pub(super) fn sh(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
     call.spawn(environment, task)
 }
 
-/// Runs a file. Any other program may exist on a real machine, so it is not "not found".
+/// Runs a script file. An unknown program may exist on a real machine, so it aborts the group, and
+/// is reported as "not found" only if it is certainly missing.
 pub(crate) fn run_script(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
     let path = call.name;
     let directories = call

@@ -158,7 +158,7 @@ impl Reader<'_> {
         line_start + characters.map(char::len_utf8).sum::<usize>()
     }
 
-    /// Returns the rejection of the next token. It is only for what is surely invalid.
+    /// Returns a syntax error at the next token. Use it only for input that is certainly invalid.
     pub(super) fn syntax_error(&self) -> Error {
         let TokenWithSpan { token, span } = self.parser.peek_token();
         let mysql = format!(
