@@ -10,7 +10,7 @@ use clap::Command;
 use std::collections::BTreeMap;
 use std::str::SplitWhitespace;
 use std::sync::LazyLock;
-use tsunagu_shell::is_slip;
+use tsunagu_shell::is_typo;
 
 /// Returns one of the lists in `typos.yaml`. An unknown one is empty.
 pub(crate) fn real_names<'n>(list: &str) -> SplitWhitespace<'n> {
@@ -133,7 +133,7 @@ pub(crate) fn correct_program(name: &str, programs: &[&'static str]) -> Option<S
     }
 
     let mut known = programs.iter().copied().chain(tsunagu_shell::utilities());
-    let meant = known.find(|program| is_slip(&name.to_ascii_lowercase(), program))?;
+    let meant = known.find(|program| is_typo(&name.to_ascii_lowercase(), program))?;
     let is_real = real_names("programs").any(|program| program == name);
     (!is_real).then(|| meant.into())
 }

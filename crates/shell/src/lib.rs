@@ -49,7 +49,7 @@ pub use files::{Entry, Files, OpenFile};
 pub use group::ProcessGroup;
 pub use machine::Machine;
 pub use mount::{Mount, NFS};
-pub use options::{Options, is_slip};
+pub use options::{Options, is_typo};
 pub use pattern::glob_matcher;
 pub use polling::View;
 pub use utilities::{decompressed, md5, names as utilities, quote_all, unified_diff};

@@ -83,7 +83,7 @@ impl Call<'_> {
 /// Returns the error about a typo of one of the `long` options. A real program takes a prefix.
 fn typo(name: &str, long: &str) -> Option<Stop> {
     let mut known = long.split(' ').filter_map(|it| Some(it.split_once('=')?.0));
-    let meant = known.find(|it| is_slip(name, it) && !it.starts_with(name))?;
+    let meant = known.find(|it| is_typo(name, it) && !it.starts_with(name))?;
     Some(Stop::Typo(
         format!("unrecognized option '--{name}'"),
         format!("--{meant}"),
@@ -140,7 +140,7 @@ impl Options {
 /// There is no complete list of real names, and many are one edit apart, such as `sed` and `seq`. A
 /// short name therefore counts as mistyped only if letters are swapped, doubled or left out.
 #[must_use]
-pub fn is_slip(typed: &str, meant: &str) -> bool {
+pub fn is_typo(typed: &str, meant: &str) -> bool {
     if typed.len().abs_diff(meant.len()) > 1 || strsim::osa_distance(typed, meant) > 1 {
         return false;
     }

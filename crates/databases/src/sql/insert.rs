@@ -218,7 +218,7 @@ impl Transaction<'_, '_> {
             }
 
             unique.admit(open, &row)?;
-            self.count_on_from(open, &row);
+            self.advance_auto_increment(open, &row);
             open.rows.push(row);
         }
         Ok(())

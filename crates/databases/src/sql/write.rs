@@ -36,7 +36,7 @@ impl Transaction<'_, '_> {
             unique.remove(&open, &old)?;
             unique.admit(&open, &new)?;
             if !self.release.is_mysql_before((8, 0)) {
-                self.count_on_from(&mut open, &new);
+                self.advance_auto_increment(&mut open, &new);
             }
             changed += usize::from(new != old);
 
@@ -113,7 +113,7 @@ impl Transaction<'_, '_> {
 
     /// In MySQL, raises the table's `AUTO_INCREMENT` counter to the ID in `row`. Does nothing in
     /// PostgreSQL, whose sequences ignore explicit IDs.
-    pub(super) fn count_on_from(&mut self, open: &mut OpenTable, row: &Row) {
+    pub(super) fn advance_auto_increment(&mut self, open: &mut OpenTable, row: &Row) {
         if !self.release.is_postgres()
             && let Some(index) = open.table.sequence_column()
             && let Some(cell) = &row[index]

@@ -111,7 +111,7 @@ impl State {
             // The panel has been opened again, perhaps for another kind of link.
             Reply::Shared(_) if self.queue.has(|it| matches!(it, Request::Share { .. })) => {}
             Reply::Shared(shared) => self.shared = Some(shared),
-            Reply::Made(text) => self.made(&text, cx),
+            Reply::Made(text) => self.open_new_challenge(&text, cx),
             // The author has gone on typing.
             Reply::Recorded(_)
                 if request != self.record_request()
@@ -134,14 +134,14 @@ impl State {
             }
             Reply::Refused(error) => {
                 (self.error, self.screen.panel) = (Some(error), None);
-                self.give_back(input, cx);
+                self.restore_prompt(input, cx);
             }
         }
     }
 
     /// Opens a challenge that the reader has just created. If they have created the same one
     /// before, it opens with their saved work.
-    fn made(&mut self, source: &Rc<str>, cx: &mut Context<'_>) {
+    fn open_new_challenge(&mut self, source: &Rc<str>, cx: &mut Context<'_>) {
         let name = format!("{PREVIEW}-{}", hash(source));
         let work = cx.load_work(&own_key(&name)).unwrap_or_else(|| Work {
             source: Some(Source::new(source)),
@@ -185,7 +185,7 @@ impl State {
             (self.work.version, self.work.steps, self.work.stop_at) =
                 (FORMAT_VERSION, update.steps.clone(), None);
         }
-        self.give_back(input.clone().filter(|_| update.is_rejected), cx);
+        self.restore_prompt(input.clone().filter(|_| update.is_rejected), cx);
         self.show(update);
         // `kubectl why` names the cause, and often the fix.
         let has_asked = self
@@ -198,7 +198,7 @@ impl State {
 
         if let Some(input) = &input {
             let is_applied = is_change && matches!(input, Input::Click(_));
-            self.follow(is_applied, &before, &files);
+            self.show_result(is_applied, &before, &files);
         }
         if self.screen.pane == Pane::Editor && !self.has_editor() {
             self.screen.pane = Pane::Task;
@@ -239,7 +239,7 @@ impl State {
     }
 
     /// Puts a line that was not run back at the prompt, unless the reader has typed a new one.
-    fn give_back(&mut self, input: Option<Input>, cx: &mut Context<'_>) {
+    fn restore_prompt(&mut self, input: Option<Input>, cx: &mut Context<'_>) {
         if let Some(Input::Run(line)) = input.filter(|_| self.work.line.is_empty()) {
             self.fill(line, cx);
         }
@@ -255,7 +255,7 @@ impl State {
 
     /// Shows the pane and the file that have the result of an input. `before` and `files` are from
     /// before it.
-    fn follow(&mut self, is_applied: bool, before: &View, files: &BTreeMap<String, Rc<str>>) {
+    fn show_result(&mut self, is_applied: bool, before: &View, files: &BTreeMap<String, Rc<str>>) {
         if let Some(name) = self.oversized_file() {
             return self.show_file(name.into());
         }
