@@ -108,7 +108,7 @@ impl PlatformClasses {
 
     /// Returns whether an object is a class that has appeared by itself, and that the reader's
     /// `manifest` replaces instead of updating it. An export of that class does not.
-    fn gives_way(&self, object: &Object, manifest: &Value) -> bool {
+    fn is_replaced_by(&self, object: &Object, manifest: &Value) -> bool {
         self.added.iter().any(|uid| uid == object.uid())
             && object.at(meta::FINALIZERS).is_null()
             && manifest.uid() != object.uid()
@@ -138,7 +138,7 @@ impl Cluster {
     /// Returns the object that a manifest would update, if any.
     pub(crate) fn counterpart(&self, key: &Key, manifest: &Value) -> Option<Object> {
         let object = self.store.get(key)?;
-        (!self.platform_classes.gives_way(object, manifest)).then(|| object.clone())
+        (!self.platform_classes.is_replaced_by(object, manifest)).then(|| object.clone())
     }
 }
 
@@ -180,9 +180,9 @@ fn offer_class(cluster: &mut Cluster, kind: Kind, name: &str) {
 }
 
 /// Removes a class that has appeared by itself, if `manifest` is a valid one of its name.
-pub(super) fn make_way(cluster: &mut Cluster, key: &Key, manifest: &Value) -> Result {
+pub(super) fn delete_if_replaced(cluster: &mut Cluster, key: &Key, manifest: &Value) -> Result {
     let object = cluster.store.get(key);
-    if !object.is_some_and(|object| cluster.platform_classes.gives_way(object, manifest)) {
+    if !object.is_some_and(|object| cluster.platform_classes.is_replaced_by(object, manifest)) {
         return Ok(());
     }
     let mut without = cluster.store.clone();

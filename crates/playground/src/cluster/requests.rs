@@ -24,7 +24,7 @@ use tsunagu_model::cluster::{Command, Rule};
 impl Cluster {
     /// Creates an object, and returns it.
     pub(crate) fn create(&mut self, key: &Key, manifest: Value) -> Result<Object> {
-        platforms::make_way(self, key, &manifest)?;
+        platforms::delete_if_replaced(self, key, &manifest)?;
         let object = self.store.check_create(key, manifest)?;
         // Its name may have been generated.
         let key = &object.key;
