@@ -27,7 +27,8 @@ macro_rules! challenges {
     };
 }
 
-/// The name and the source of each start without a goal. One in a [`Scenario`] has its name.
+/// The name and the YAML source of each free-play start, which is a challenge without a goal. A
+/// start that uses a [`Scenario`] is named after that scenario.
 pub const FREE_PLAY: [(&str, &str); 6] = challenges![
     "example",
     "empty",
@@ -82,7 +83,8 @@ pub struct Challenge {
     pub scenario: Option<Scenario>,
     /// The machines, instead of those of the scenario.
     pub placement: Option<Placement>,
-    /// Whether a StorageClass of a well-known platform appears when a PVC names it, as by default.
+    /// Whether a StorageClass of a well-known platform is created automatically when a PVC names
+    /// it. The default is `true`.
     pub platform_classes: Option<bool>,
     /// The contents of the files, by name.
     #[serde(default)]
@@ -96,10 +98,11 @@ pub struct Challenge {
     /// The goal. Without any, the challenge is for free exploration.
     #[serde(default)]
     pub checks: Vec<Check>,
-    /// Ways to pass every check that do not count as a solution.
+    /// Workarounds that pass every check, but do not count as a solution.
     #[serde(default)]
     pub traps: Vec<Trap>,
-    /// Whether the checks are steps: an input can pass only the next one, which then stays passed.
+    /// Whether the checks are ordered steps. If so, an input can pass only the next step, and a
+    /// step that has passed stays passed.
     #[serde(default)]
     pub guided: bool,
     /// Whether the picture shows only what the API server knows about the machines.
@@ -162,8 +165,8 @@ impl Challenge {
     ///
     /// # Errors
     /// Returns the first command that does not succeed, with its output. Also fails if the
-    /// placement is not valid or lacks a switch, or the setup has not written a file of
-    /// [`Challenge::data`].
+    /// placement is not valid or lacks a domain named in [`Challenge::switches`], or if the setup
+    /// has not written a file of [`Challenge::data`].
     pub fn start(&self, lang: Lang) -> Result<Terminal, String> {
         let mut terminal = self.create_terminal(lang)?;
         self.run_setup(&mut terminal)?;
@@ -184,7 +187,8 @@ impl Challenge {
         self.checks.is_empty() && self.data.is_empty()
     }
 
-    /// Returns every step in it, and each of its files as the input that would save it.
+    /// Returns everything that the challenge contains as inputs: an [`Input::Save`] for each file,
+    /// and then the steps of the setup, the solution and the mistake.
     pub fn inputs(&self) -> impl Iterator<Item = Input> {
         let step_files = self.checks.iter().flat_map(|check| &check.files);
         let steps = self.setup.iter().chain(&self.solution).chain(&self.mistake);

@@ -1,8 +1,8 @@
 //! A cluster: the [`Store`], the model and the [`Runtime`], on one [`clock`].
 //!
-//! The store has the objects, and the [controllers](crate::controllers) create the pods of workloads
-//! in it. The model decides what happens to pods, storage and nodes, and the runtime runs the
-//! containers. [`adapter`] says how they are kept in step, and who owns each field.
+//! The store has the objects, and the [controllers](crate::controllers) create the pods of
+//! workloads in it. The model decides what happens to pods, storage and nodes, and the runtime runs
+//! the containers. [`adapter`] says how they are kept in sync, and who owns each field.
 //!
 //! The other modules are the parts of a control plane that need both the store and the model.
 
@@ -75,7 +75,8 @@ pub struct Cluster {
     pub(crate) activity: Activity,
     /// The [`Cluster::work`] at which the clock stops.
     pub(crate) work_limit: u64,
-    /// The earlier states that a session has asked for. See [`crate::Session::take_trail`].
+    /// Copies of the cluster's earlier states, while a session is recording them. See
+    /// [`crate::Session::take_trail`].
     pub(crate) trail: Option<Vec<Rc<Cluster>>>,
 }
 
@@ -158,7 +159,7 @@ impl Cluster {
         &self.model
     }
 
-    /// Returns the machines, what they depend on, and what of that has failed.
+    /// Returns the machines, their failure domains, and which of those domains have failed.
     #[must_use]
     pub fn domains(&self) -> &FailureDomains {
         &self.runtime.domains
@@ -181,8 +182,8 @@ impl Cluster {
         self.runtime.is_destroyed(id)
     }
 
-    /// Returns the root directory of the storage behind a PV, even if it is destroyed. Of the
-    /// directories of a host path, it is the first that has files.
+    /// Returns the root directory of the storage behind a PV, even if it is destroyed. A host path
+    /// has a directory on each node; this returns the first of them that has files.
     #[must_use]
     pub fn contents(&self, id: VolumeId) -> Option<&Inode> {
         self.runtime.contents(&self.model, id)
@@ -197,7 +198,7 @@ impl Cluster {
         self.store.get(key).cloned().ok_or_else(|| key.not_found())
     }
 
-    /// Returns the pod in the model that an object stands for.
+    /// Returns the model's ID for a Pod object.
     pub(crate) fn pod_id(&self, pod: &Object) -> Option<PodId> {
         self.model.pod_id(pod)
     }
@@ -207,14 +208,16 @@ impl Cluster {
         self.model.pod_object(&self.store, id)
     }
 
-    /// Returns a machine, whether or not its Node object still exists.
+    /// Returns the model's ID for the node with this name, whether or not its Node object still
+    /// exists.
     pub(crate) fn machine(&self, name: &str) -> Result<NodeId> {
         self.model
             .node_named(&Name::new_unchecked(name))
             .ok_or_else(|| Kind::NODE.key("", name).not_found())
     }
 
-    /// Returns the PodDisruptionBudgets, which the model takes with each eviction.
+    /// Returns the PodDisruptionBudgets in the model's type. They are passed to the model with each
+    /// eviction.
     pub(crate) fn budgets(&self) -> Vec<DisruptionBudget> {
         self.store.list(Kind::BUDGET).map(convert::budget).collect()
     }
@@ -243,7 +246,7 @@ impl Cluster {
         self.runtime.edit(&self.model, place, path, call)
     }
 
-    /// Returns a place as the shell sees it.
+    /// Returns the [`Host`] through which a shell uses the clock, files and programs of a place.
     pub(crate) fn host(&mut self, place: Place) -> Host<'_> {
         Host::new(&mut self.runtime, &self.store, &self.model, place)
     }

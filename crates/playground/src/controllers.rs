@@ -1,11 +1,15 @@
 //! The controllers that need only the API server. Each reads and writes objects through [`Api`],
 //! and knows nothing of the model. `history` and `ownership` are what the workloads share.
 //!
+//! The model has workload controllers of its own, which need no JSON. The lessons and the diagnosis
+//! use those, and the playground uses the ones here. `tests/playground/controllers.rs` runs both
+//! sets on the same workloads.
+//!
 //! Source: Kubernetes v1.34 `cmd/kube-controller-manager`.
 //!
 //! Not modeled: the delays of informers and work queues. A controller sees every write at once, and
-//! tries a rejected one again in the next round. [`work_set`] spares it the objects that have
-//! settled.
+//! retries a rejected write in the next round. [`work_set`] lets it skip the objects that need no
+//! work.
 
 mod api;
 mod cron_jobs;
@@ -35,7 +39,7 @@ pub(crate) use memory::Memory;
 use crate::runtime::FailureDomains;
 use crate::store::Kind;
 
-/// Runs each controller once. They have settled when that changes nothing.
+/// Runs each controller once. The controllers have settled when such a round changes nothing.
 pub(crate) fn run(api: &mut Api<'_>, domains: &FailureDomains) {
     api.sync_changed(Kind::NAMESPACE, namespaces::sync);
     static_pods::sync(api, domains);

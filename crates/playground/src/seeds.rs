@@ -1,5 +1,8 @@
-//! The source of generated names, addresses and choices. Saved work replays commands that mention
-//! them, so each follows only from its owner and a count for that owner.
+//! Deterministic seeds for all generated names, addresses and random choices.
+//!
+//! Saved work is restored by replaying its commands, and those commands mention generated names. So
+//! each seed depends only on its owner, such as an object's key or UID, and on how many seeds that
+//! owner has used. The files in `tests/saved` must keep replaying.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -23,8 +26,8 @@ impl Seeds {
     }
 }
 
-/// Returns the first of an owner's candidates for an address or a port that is not taken, or
-/// `None` if a hundred in a row are.
+/// Generates an address or a port from each of an owner's seeds in turn, and returns the first that
+/// is not taken. Returns `None` after 100 attempts.
 pub(crate) fn allocate<T>(
     owner: &str,
     candidate: impl Fn(u64) -> T,
@@ -48,7 +51,7 @@ pub(crate) fn hash(text: &str) -> u64 {
     })
 }
 
-/// Returns the seed of a name or a choice, after its owner has had `count` others.
+/// Returns the seed that an owner gets after it has used `count` others.
 pub(crate) fn seed(owner: &str, count: u64) -> u64 {
     fastrand::Rng::with_seed(hash(&format!("{count} {owner}"))).u64(..)
 }

@@ -1,5 +1,5 @@
-//! Decides whether a challenge is solved. Its checks and traps are shell scripts, each of which
-//! runs on a copy of the cluster, so that it can write files and delete pods unnoticed.
+//! Decides whether a challenge is solved. Its checks and traps are shell scripts. Each runs on a
+//! copy of the cluster, so it can write files and delete pods without affecting the reader.
 
 use super::{Challenge, Prose, data, loss};
 use crate::terminal::{Output, Terminal};
@@ -35,9 +35,10 @@ pub struct Check {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Trap {
-    /// What is wrong with it.
+    /// What is wrong with the workaround.
     pub text: Prose,
-    /// A script like that of a [`Check`], which exits with 0 if the reader has taken this way.
+    /// A script like that of a [`Check`], which exits with 0 if the reader has fallen into the
+    /// trap.
     pub command: String,
 }
 
@@ -50,9 +51,9 @@ enum CheckResult {
 }
 
 impl Challenge {
-    /// Checks the state `now`, which must have been reached from the challenge's `start`. In a
-    /// guided challenge, the first `steps_done` checks have passed before the last input, which has
-    /// this `transcript`.
+    /// Runs the checks on the state `now`, which must have been reached from the challenge's
+    /// `start`. In a guided challenge, `steps_done` is the number of checks that had passed before
+    /// the last input, and `transcript` is the prompt, line and output of that input.
     pub(crate) fn progress(
         &self,
         start: &Terminal,

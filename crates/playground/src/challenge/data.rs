@@ -13,8 +13,8 @@ use tsunagu_shell::{Data, Inode, decompressed};
 /// A file with fewer bytes than this can be inside another one by chance.
 const DISTINCTIVE_BYTES: u64 = 16;
 
-/// Returns the file that stands for all below a directory, with its name: the largest table of a
-/// database, or else the largest file.
+/// Returns the name and the contents of the file that best represents a directory tree: the largest
+/// table of a database, or else the largest file.
 #[must_use]
 pub fn main_file(root: &Inode) -> Option<(String, &Data)> {
     valuable_files(root).into_iter().next()
@@ -30,8 +30,8 @@ pub(crate) fn originals<'a>(cluster: &'a Cluster, name: &str) -> Vec<&'a Data> {
         .collect()
 }
 
-/// Returns whether a file on a disk that is not corrupt starts with these bytes, or has them inside
-/// as a tar archive does.
+/// Returns whether any disk that is not corrupt has a copy of `original`: a file that starts with
+/// its bytes, or that contains them as a tar archive does.
 pub(crate) fn has_copy(cluster: &Cluster, original: &Data) -> bool {
     let disks = cluster.runtime.intact_disks(cluster.world());
     let roots = disks.flat_map(|disk| disk.get("/"));
@@ -58,8 +58,8 @@ pub(super) fn files_named<'a>(root: Option<&'a Inode>, name: &str) -> Vec<&'a Da
         .collect()
 }
 
-/// Returns the largest files below a directory, with their names. If there are tables, the other
-/// files belong to their server, and are left out.
+/// Returns the largest files below a directory, with their names. If some of the files are database
+/// tables, only tables are returned, because the other files are the server's internals.
 pub(super) fn valuable_files(root: &Inode) -> Vec<(String, &Data)> {
     let mut files = root.files();
     if files.iter().any(|(_, file)| has_rows(file)) {
@@ -73,8 +73,8 @@ pub(super) fn valuable_files(root: &Inode) -> Vec<(String, &Data)> {
         .collect()
 }
 
-/// Returns whether `original` is a table that has only been updated: one with its name has as many
-/// rows, and some of them are the same.
+/// Returns whether `original` is a database table that still exists in an updated form: a table
+/// with this name has at least as many rows, and shares a row with `original`.
 pub(super) fn is_updated_table(cluster: &Cluster, name: &str, original: &Data) -> bool {
     let old_rows = rows(original);
     let disks = cluster.runtime.intact_disks(cluster.world());
@@ -84,7 +84,7 @@ pub(super) fn is_updated_table(cluster: &Cluster, name: &str, original: &Data) -
         .any(|new_rows| new_rows.len() >= old_rows.len() && !new_rows.is_disjoint(&old_rows))
 }
 
-/// Returns whether a text has the whole of a file.
+/// Returns whether `text` contains the entire contents of `file`.
 pub(super) fn is_in(file: &Data, text: &str) -> bool {
     file.len() <= text.len() as u64 && file.text().is_ok_and(|contents| text.contains(&contents))
 }

@@ -1,5 +1,5 @@
-//! Says which data has been lost, and how: in a challenge that of its `data`, and in free play
-//! whatever the cluster has destroyed.
+//! Describes which data has been lost, and how. In a challenge, this covers the files listed in its
+//! `data`. In free play, it covers any file whose PV or snapshot has been destroyed.
 
 use super::data::{files_named, has_copy, is_updated_table, main_file, originals, valuable_files};
 use crate::cluster::Cluster;
@@ -9,8 +9,8 @@ use tsunagu_model::cluster::{Damage, Volume, VolumeId, VolumePhase};
 use tsunagu_model::names::NodeId;
 use tsunagu_shell::{Data, Inode};
 
-/// Describes how the files with these names in `start` were destroyed, unless each has a copy
-/// `now`.
+/// Describes how the files that had these names in `start` were destroyed. Returns `None` if each
+/// of them still has a copy in `now`.
 pub(super) fn data_loss(start: &Cluster, now: &Cluster, names: &[String]) -> Option<Text> {
     let mut losses = Vec::new();
     for name in names {
@@ -23,7 +23,7 @@ pub(super) fn data_loss(start: &Cluster, now: &Cluster, names: &[String]) -> Opt
 }
 
 /// Describes the first file that the cluster has lost since `before`, together with its PV or its
-/// snapshot. What a command in a container deletes is meant to go, and does not count.
+/// snapshot. A file that a command in a container deletes does not count, since that is deliberate.
 pub(crate) fn storage_loss(before: &Cluster, now: &Cluster) -> Option<Text> {
     let mut volumes = now.world().volumes();
     volumes

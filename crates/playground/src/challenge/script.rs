@@ -49,7 +49,7 @@ pub enum ControlKey {
 }
 
 impl ScriptStep {
-    /// Returns what a reader would do.
+    /// Returns the input that this step stands for.
     #[must_use]
     pub fn input(&self) -> Input {
         match self.clone() {
@@ -65,7 +65,7 @@ impl ScriptStep {
         }
     }
 
-    /// Returns whether it may end with this status.
+    /// Returns whether this step is allowed to end with `status`.
     pub(crate) fn allows(&self, status: Status) -> bool {
         status == Status::Success || !matches!(self, ScriptStep::Run(_) | ScriptStep::Save { .. })
     }

@@ -13,9 +13,9 @@ const WATCHED_CHANGES: usize = 1_000;
 pub(crate) struct Activity {
     /// The number of times that a user may have changed something.
     changes: usize,
-    /// Those of the `changes` that are requests to the API server or to `sim`.
+    /// How many of the `changes` are requests to the API server or to `sim`.
     requests: usize,
-    /// Whether there has been one since the controllers last ran.
+    /// Whether a user may have changed something since the controllers last ran.
     is_unseen: bool,
     /// Whether the current command line has not made a request yet.
     is_new_line: bool,
@@ -49,7 +49,8 @@ impl Activity {
         self.is_new_line
     }
 
-    /// Must precede every request by a user, so that the controllers run after it.
+    /// Counts a request. Call this before every request by a user, so that the controllers run
+    /// after it.
     pub(crate) fn begin_request(&mut self) {
         if std::mem::take(&mut self.is_new_line) {
             self.recent_writes.clear();
@@ -59,7 +60,8 @@ impl Activity {
         self.touch();
     }
 
-    /// Must precede whatever lets a user change files or processes, which a watch does not show.
+    /// Counts a possible change to files or processes, which a watch does not show. Call this
+    /// before anything that lets a user make such a change.
     pub(crate) fn touch(&mut self) {
         self.changes += 1;
         self.is_unseen = true;
@@ -75,8 +77,9 @@ impl Activity {
         self.requests != earlier.requests
     }
 
-    /// Returns the writes that the last request has led to, oldest first. The clock has run on by
-    /// the time that a reader starts a watch, which would otherwise show nothing.
+    /// Returns the writes to the store since the start of the last command line that made a
+    /// request, oldest first. `kubectl get --watch` replays them, because they have already
+    /// happened by the time that the reader can start a watch.
     pub(crate) fn recent_writes(&self) -> &[Change] {
         &self.recent_writes
     }
@@ -89,7 +92,8 @@ impl Activity {
         })
     }
 
-    /// Must follow a user's update, which has given its object this `resourceVersion`.
+    /// Marks the write with this `resourceVersion` as a user's update. Call this after each update
+    /// by a user.
     pub(super) fn add_user_update(&mut self, version: u64) {
         self.user_updates.push(version.to_string());
     }

@@ -13,47 +13,48 @@
 //!
 //! # Who owns a field
 //!
-//! Whatever is not listed belongs to the store. [`convert`](super::convert) has the fields from which
-//! the model's specs are made.
+//! Any field that is not listed belongs to the store. [`convert`](super::convert) shows which
+//! fields go into the model's specs.
 //!
 //! | Pod | Owner | Copied |
 //! |---|---|---|
 //! | The PVCs with their `readOnly`, and what the scheduler reads | Store | Once, at creation |
 //! | Labels, controller | Store | At each change |
 //! | `spec.nodeName` | Model, unless the author sets it | When it is scheduled |
-//! | Deletion | Either can start it | At once. The mirror ends it when the model does, or the kubelet if a user's mount has held it up |
+//! | Deletion | Either can start it | At once. The mirror completes the deletion when the model removes the pod. If a user's mount has delayed that, the kubelet completes it |
 //! | `status` | The runtime's kubelet | The model gets only whether it is ready or finished, and which PVs it can write to |
 //!
 //! | PVC | Owner | Copied |
 //! |---|---|---|
-//! | `spec` | Store | At creation. Of an update, the size, class and PV |
-//! | `spec.volumeName` | Model, which starts with the author's | At each change |
+//! | `spec` | Store | At creation. On update, only the size, class and `volumeName` |
+//! | `spec.volumeName` | Model, starting from the value in the manifest | At each change |
 //! | `spec.storageClassName` | Store | The model gives the default class to a PVC that has none |
 //! | The annotation `selected-node` | Model | At each change |
 //! | The other annotations in [`claim`](crate::objects::claim) | The mirror | Added once, and never removed |
-//! | Deletion | Store | At once. The model's removal takes off `pvc-protection` |
+//! | Deletion | Store | At once. `pvc-protection` is removed when the model removes the PVC |
 //! | `status` | Model | At each change. Custom conditions stay, and `Lost` is added here |
 //!
 //! | PV | Owner | Copied |
 //! |---|---|---|
-//! | `spec` and labels | Store. The model prints a provisioned one once | At creation. Of an update, the size, modes, class, labels, mount option `ro` and reclaim policy. A new `nodeAffinity` is refused |
+//! | `spec` and labels | Store. A provisioned PV is first printed from the model | At creation. On update, only the size, modes, class, labels, mount option `ro` and reclaim policy. A new `nodeAffinity` is refused |
 //! | Its source, such as `spec.csi` | Store | Once, to the runtime. The model gets driver and handle |
 //! | `spec.claimRef`, `spec.capacity` | Model. A user's change is a command | At each change, but only a user or the recycler clears `claimRef` |
-//! | Deletion | Either can start it | At once. [`protection`](super::protection) takes off the finalizers |
-//! | `status` | Model, but the [`recycler`](super::recycler) can fail it | At each change |
+//! | Deletion | Either can start it | At once. [`protection`](super::protection) removes the finalizers |
+//! | `status` | Model, but the [`recycler`](super::recycler) can set the phase to `Failed` | At each change |
 //!
 //! VolumeAttachments, CSINodes and the `spec` and `status` of nodes are printed from the model. The
 //! labels of a node belong to the store, and are copied at each update.
 //!
 //! # What the model cannot know
 //!
-//! It has no finalizers, snapshots or missing drivers. A PV that is deleted without its provisioner's
-//! finalizer keeps its volume, so [`protection`](super::protection) gives it `Retain` in the model.
-//! Where something is held up, the adapter [stalls](LinkedWorld::set_stalled) that operation:
+//! The model has no finalizers, snapshots or missing drivers. A PV that is deleted without its
+//! provisioner's finalizer keeps its volume, so [`protection`](super::protection) gives it `Retain`
+//! in the model. When something that the model lacks blocks an operation, the adapter
+//! [stalls](LinkedWorld::set_stalled) that operation:
 //!
 //! | Operation | Stalled by | While |
 //! |---|---|---|
-//! | `Schedule`, `Attach`, `Start` | [`obstacles`](super::obstacles) | A PVC is another's, or a driver does not run |
+//! | `Schedule`, `Attach`, `Start` | [`obstacles`](super::obstacles) | The pod does not own the PVC of its ephemeral volume, or a driver does not run |
 //! | `CreateVolume` | [`provisioner`](super::provisioner) | The data source or a parameter is wrong |
 //! | `FinalizeVolume` | [`provisioner`](super::provisioner) | The node of a local volume is down |
 //! | `FinalizeClaim` | [`protection`](super::protection) | A finalizer holds the PVC or its pod |
@@ -71,7 +72,8 @@ use tsunagu_model::cluster::{
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
 
-/// The model, with what ties it to the store. It dereferences to the [`World`], for reading only.
+/// The model, with the links between its objects and those of the store. It dereferences to the
+/// [`World`], for reading only.
 #[derive(Clone)]
 pub(super) struct LinkedWorld {
     world: World,
@@ -82,13 +84,13 @@ pub(super) struct LinkedWorld {
     stalls: Vec<Operation>,
     /// Whether every attach and detach call fails.
     pub(super) is_driver_failing: bool,
-    /// The model as the store last saw it.
+    /// The model as it was when it was last mirrored to the store.
     mirrored: Option<Rc<World>>,
-    /// What has happened since.
+    /// The events that have not been mirrored yet.
     unmirrored: Vec<Event>,
-    /// What has happened before, in batches that clones share.
+    /// The events that have been mirrored, in batches that clones share.
     history: Vec<Rc<[Event]>>,
-    /// Its work so far, in the steps of [`crate::limits::INPUT_STEPS`].
+    /// The model's work so far, in the steps of [`crate::limits::INPUT_STEPS`].
     steps: u64,
 }
 
@@ -141,7 +143,7 @@ impl LinkedWorld {
         Ok(())
     }
 
-    /// Applies a command in the name of a controller that the model lacks.
+    /// Applies a command, and attributes its events to `actor`, a controller that the model lacks.
     pub(super) fn notify_as(&mut self, actor: Actor, command: &Command) {
         let first = self.unmirrored.len();
         self.notify(command);
@@ -204,14 +206,14 @@ impl LinkedWorld {
 
 /// Finding the same object on the other side.
 impl LinkedWorld {
-    /// Remembers that a new object stands for the one that now has its name in the model, if any.
+    /// Links a new object of the store to the model's object with the same name, if there is one.
     pub(super) fn link(&mut self, object: &Object) {
         if let Some(index) = self.index_by_name(&object.key) {
             Rc::make_mut(&mut self.indices).insert(object.uid().into(), index);
         }
     }
 
-    /// Returns the index of an object, even after the model has removed it.
+    /// Returns an object's index in the model, even after the model has removed it.
     pub(super) fn index(&self, object: &Object) -> Option<u32> {
         self.indices.get(object.uid()).copied()
     }
@@ -228,8 +230,8 @@ impl LinkedWorld {
         self.index(volume).map(VolumeId::from_index)
     }
 
-    /// Returns what an object stands for, unless the model has removed that. A finalizer can keep
-    /// the object for longer.
+    /// Returns the model's ID for an object of the store, or `None` if the model has removed the
+    /// object. A finalizer can keep it in the store for longer.
     pub(super) fn live_id(&self, object: &Object) -> Option<ModelId> {
         let key = &object.key;
         if key.kind == Kind::CLASS {
@@ -302,19 +304,21 @@ impl LinkedWorld {
         events
     }
 
-    /// Returns the two states to compare, and takes the new one for mirrored.
+    /// Returns the current and the last mirrored state of the model, and records the current state
+    /// as mirrored.
     pub(super) fn take_diff(&mut self) -> WorldDiff {
         let new = Rc::new(self.world.clone());
         let old = self.mirrored.replace(new.clone());
         WorldDiff { new, old }
     }
 
-    /// Has the next mirror write every object, and not only those that the model has changed.
+    /// Makes the next mirroring write every object, and not only those that the model has changed.
     pub(super) fn forget_mirrored(&mut self) {
         self.mirrored = None;
     }
 
-    /// Has the next mirror report events from before the model was taken over, and only those.
+    /// Replaces the unmirrored events with `events`, so that the next mirroring reports the history
+    /// of an imported cluster.
     pub(super) fn replay(&mut self, events: Vec<Event>) {
         self.unmirrored = events;
     }

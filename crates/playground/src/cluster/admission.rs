@@ -17,8 +17,8 @@ use tsunagu_manifests::request;
 use tsunagu_model::cluster::{NoExecuteToleration, Node, PodSpec, Taint, TaintEffect, World};
 use tsunagu_model::names::Name;
 
-/// Checks a new or changed object. The templates of a workload are checked with it, so that its
-/// controller is not refused later.
+/// Checks a new or changed object. For a workload, this includes its templates, so that the objects
+/// that its controller creates from them are not refused later.
 pub(super) fn admit(object: &Object, store: &Store, world: &World) -> Result {
     let key = &object.key;
     fields::check(object)?;

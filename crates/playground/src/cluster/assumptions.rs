@@ -1,5 +1,5 @@
-//! Says once what a request has introduced that the playground accepts, but does not act on or
-//! cannot check. A real cluster prints none of this.
+//! Adds a note when a request introduces something that the playground accepts, but ignores or
+//! cannot check. Each note is shown once. A real cluster prints none of this.
 
 use super::{Cluster, drivers, fields, platforms, provisioner};
 use crate::json::JsonExt;
@@ -14,7 +14,7 @@ use tsunagu_shell::normalize;
 
 const PROGRAM_DIRECTORIES: [&str; 6] = ["/", "/bin", "/lib", "/usr", "/usr/bin", "/usr/lib"];
 
-/// Adds the notes on an object that do not also apply to its `old` version, if it had one.
+/// Adds the notes that apply to an object, except those that already applied to its `old` version.
 pub(super) fn note(cluster: &mut Cluster, object: &Object, old: Option<&Object>) {
     note_ignored_fields(&mut cluster.runtime.notes, object, old);
     note_images(&mut cluster.runtime.notes, object, old);

@@ -26,15 +26,16 @@ const MAX_CATCH_UP: Millis = Millis::minutes(2);
 /// What a write to the store counts as in the work of a session.
 const STEPS_PER_WRITE: u64 = 300;
 
-/// When the controllers have to run.
+/// The controllers' state, and what is needed to decide when they have to run.
 #[derive(Clone, Default)]
 pub(super) struct ControllerManager {
     pub(super) memory: Memory,
     /// The version of the store at the start of their last round.
     seen_version: u64,
-    /// Whether they have failed to settle, which stops the clock for good.
+    /// Whether the controllers have failed to settle, which stops the clock permanently.
     is_looping: bool,
-    /// Whether they and the kubelets forget what needs no work, for a comparison.
+    /// Whether the controllers and the kubelets process every object, even if it needs no work. A
+    /// test compares the results with and without this.
     #[cfg(test)]
     pub(super) looks_at_everything: bool,
 }
@@ -78,7 +79,8 @@ impl Cluster {
         self.earliest([self.next_control_step(), self.runtime.next_wakeup(since)])
     }
 
-    /// Returns the next step of anything, including the CronJobs that are due by `horizon`.
+    /// Returns the time of the next step of any controller or container. A CronJob counts only if
+    /// it is due by `horizon`.
     pub(crate) fn next_step_with_cron_jobs(&self, horizon: Millis) -> Option<Millis> {
         let cron_job = self.manager.memory.next_cron_job.end();
         let cron_job = cron_job.filter(|time| *time <= horizon);
@@ -109,8 +111,8 @@ impl Cluster {
         self.store.expire_events();
     }
 
-    /// Runs the cluster through the steps that follow each other closely, so that a reader sees the
-    /// outcome of a command without having to wait.
+    /// Advances the clock for as long as the next step is at most [`SHORT_WAIT`] away, so that a
+    /// reader sees the outcome of a command without having to wait.
     pub(crate) fn catch_up(&mut self) {
         let end = self.now() + MAX_CATCH_UP;
         while let Some(next) = self.next_step(self.now() - STARTUP)

@@ -1,7 +1,7 @@
 //! Converts valid objects, with their defaults, to the specs of the model.
 //!
 //! [`requests`](super::requests) reads the few other fields that become commands, such as a node's
-//! `unschedulable`. [`mirror`](super::mirror) is the way back.
+//! `unschedulable`. [`mirror`](super::mirror) converts in the opposite direction.
 
 use super::platforms::standard_label;
 use crate::json::JsonExt;
@@ -25,13 +25,14 @@ use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
-/// Returns the number that a pod shares with those from which the scheduler spreads it.
+/// Returns an ID for the workload of a pod, if that workload is scalable. The scheduler spreads
+/// pods with the same ID.
 pub(super) fn workload(pod: &Object, store: &Store) -> Option<u32> {
     let workload = store.workload_of(pod)?;
     workload.is_scalable().then(|| hash(workload.uid()) as u32)
 }
 
-/// Converts a pod, or the placement of a pod template.
+/// Converts a pod, or the scheduling constraints of a pod template.
 pub(super) fn pod(object: &Object, store: &Store) -> PodSpec {
     let mut pod =
         json!({"metadata": {"labels": object.at(meta::LABELS)}, "spec": object.pod_spec()});
@@ -54,7 +55,8 @@ pub(super) fn pod(object: &Object, store: &Store) -> PodSpec {
     }
 }
 
-/// The model clones PVCs itself, and takes a restored snapshot for an empty volume.
+/// Converts a PVC. Its data source is kept only if it is another PVC: the model clones PVCs itself,
+/// but treats a volume restored from a snapshot as empty.
 pub(super) fn claim(object: &Object) -> ClaimSpec {
     let source = object.data_source();
     ClaimSpec {
@@ -73,7 +75,7 @@ pub(super) fn claim(object: &Object) -> ClaimSpec {
     }
 }
 
-/// A PV without a CSI source, such as a local one, gets a driver that does nothing.
+/// Converts a PV. A PV without a CSI source, such as a local one, gets a driver that does nothing.
 pub(super) fn volume(object: &Object) -> VolumeSpec {
     let csi = csi_source(object.spec()).unwrap_or_default();
     let handle = csi["volumeHandle"].as_str().unwrap_or(&object.key.name);
@@ -112,7 +114,8 @@ fn node_affinity(volume: &Object) -> Option<Vec<NodeSelectorTerm>> {
     Some(terms.collect())
 }
 
-/// The model has a driver of its own for the disks that a parameter makes regional.
+/// Converts a StorageClass. If a parameter makes its disks regional, it gets the model's separate
+/// driver for regional disks.
 pub(super) fn class(object: &Object) -> StorageClass {
     let provisioner = object.provisioner();
     let mut parameters = object.parameters();

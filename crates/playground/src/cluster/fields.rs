@@ -52,7 +52,8 @@ impl FieldList {
     }
 }
 
-/// Returns the names of what an object has but the playground ignores, or refuses the object.
+/// Returns the names of the object's fields that the playground ignores. Fails if the object has a
+/// field that is refused.
 pub(super) fn check(object: &Object) -> Result<Vec<String>> {
     visit(object, object, object.key.kind.schema(), "")
 }

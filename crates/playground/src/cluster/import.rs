@@ -1,4 +1,5 @@
-//! Takes over the cluster of a figure, whose objects have no manifests.
+//! Imports the cluster of a lesson's figure. That cluster exists only in the model, so its objects
+//! have no manifests.
 //!
 //! The store gets an object for each of the model's, and the playground's controllers take the pods
 //! of the workloads over from the model's own.
@@ -23,8 +24,8 @@ struct Authored {
 }
 
 impl Cluster {
-    /// Returns the cluster, and manifests for its PVCs, workloads and bare pods. `file` is the name
-    /// and the text of a file for the first PV.
+    /// Imports a figure's cluster. Returns the cluster, and manifests for its PVCs, workloads and
+    /// bare pods. `file` is the name and the text of a file to put on the first PV.
     pub(crate) fn import(
         world: World,
         history: Vec<Event>,

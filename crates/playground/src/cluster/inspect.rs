@@ -1,5 +1,5 @@
-//! Answers the questions of the picture and of the checks that the model cannot: those about files,
-//! snapshots and owners. Nothing here changes the cluster.
+//! Read-only queries for the picture and the checks, about things that the model does not know:
+//! files, snapshots and owners.
 
 use super::{Cluster, NAMESPACES, snapshots};
 use crate::json::JsonExt;
@@ -41,7 +41,7 @@ pub struct PodFile<'a> {
     pub data: &'a Data,
 }
 
-/// What the object of a pod says about it.
+/// The details of a pod that come from its Pod object.
 pub struct PodDetails {
     /// Its name without the generated parts, such as `web` for `web-2h6b8ldxk9-fqxxd`.
     pub short_name: String,
@@ -91,8 +91,8 @@ impl Cluster {
         self.runtime.host_nodes(&self.model, volume)
     }
 
-    /// Returns the directory of one of the [`Cluster::host_nodes`] of a PV, once it exists. Without
-    /// a node, returns the [`Cluster::contents`] of the PV.
+    /// Returns the directory of a PV on `node`, which is one of its [`Cluster::host_nodes`], once
+    /// that directory exists. Without a node, returns the [`Cluster::contents`] of the PV.
     #[must_use]
     pub fn contents_on(&self, volume: VolumeId, node: Option<NodeId>) -> Option<&Inode> {
         match node {
@@ -101,7 +101,7 @@ impl Cluster {
         }
     }
 
-    /// Returns how full the disk behind a PV is, in percent, if the PV has one to itself.
+    /// Returns how full the disk behind a PV is, in percent, if the PV has a disk of its own.
     #[must_use]
     pub fn usage(&self, volume: VolumeId) -> Option<u8> {
         let disk = self.runtime.own_disk(volume)?;
@@ -119,7 +119,8 @@ impl Cluster {
 
 /// Pods and their owners.
 impl Cluster {
-    /// Returns whether a pod still has its object, which a finalizer can keep after its end.
+    /// Returns whether a pod's object is still in the store. A finalizer can keep it there after
+    /// the pod has ended.
     #[must_use]
     pub fn is_in_api(&self, pod: PodId) -> bool {
         self.pod_object(pod).is_some()
@@ -171,14 +172,14 @@ impl Cluster {
             .get(&pod.key.sibling(Kind::SANDBOX, &pod.key.name))
     }
 
-    /// Returns whether somebody has created a namespace.
+    /// Returns whether there is a namespace other than the built-in ones.
     #[must_use]
     pub fn has_own_namespace(&self) -> bool {
         let mut namespaces = self.store.list(Kind::NAMESPACE);
         namespaces.any(|namespace| !NAMESPACES.contains(&&*namespace.key.name))
     }
 
-    /// Returns who has the Sandbox of a pod.
+    /// Returns the owner of a pod's Sandbox.
     #[must_use]
     pub fn sandbox_owner(&self, pod: PodId) -> Option<SandboxOwner<'_>> {
         let pod = self.pod_object(pod)?;

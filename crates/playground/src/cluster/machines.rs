@@ -40,7 +40,7 @@ pub(super) fn node_spec(machine: &Machine) -> NodeSpec {
 }
 
 impl Cluster {
-    /// Fails or repairs a failure domain.
+    /// Cuts (`is_up` is false) or restores the power or the network of a failure domain.
     pub(crate) fn supply(&mut self, domain: &str, supply: Supply, is_up: bool) {
         self.activity.begin_request();
         let domains = &mut self.runtime.domains;
@@ -50,7 +50,8 @@ impl Cluster {
         }
     }
 
-    /// Powers off a failure domain for good. A zone takes its disks with it, and those of its nodes.
+    /// Powers off a failure domain permanently. For a zone, this also destroys the volumes in the
+    /// zone and the disks of its nodes.
     pub(crate) fn break_domain(&mut self, domain: &str) {
         self.supply(domain, Supply::Power, false);
         self.runtime.domains.broken.insert(domain.into());
@@ -66,14 +67,14 @@ impl Cluster {
         }
     }
 
-    /// Makes every attach and detach call fail, or ends that.
+    /// Sets whether every attach and detach call fails.
     pub(crate) fn set_driver_failing(&mut self, is_failing: bool) {
         self.activity.begin_request();
         self.model.is_driver_failing = is_failing;
     }
 }
 
-/// Returns the driver's error if it cannot read a volume, because the zone of that is off.
+/// Returns the driver's error if it cannot read a volume because the volume's zone has no power.
 pub(super) fn check_zone(cluster: &Cluster, id: VolumeId) -> Result<(), String> {
     match zone_of(cluster, id) {
         Some(zone) if !cluster.domains().has(zone, Supply::Power) => Err(format!(

@@ -1,8 +1,9 @@
 //! Writes what the model has done to the store and to the runtime. This stands for the writes of
 //! the components that the model simulates.
 //!
-//! It compares the model with a copy from the last time, and has [`tsunagu_printer`] print the
-//! objects that differ. From those it takes only the fields that [the model owns](super::adapter).
+//! It compares the model with a copy from the previous mirroring, and has [`tsunagu_printer`] print
+//! manifests for the objects that differ. From those manifests it copies only the fields that
+//! [the model owns](super::adapter).
 
 mod attachments;
 mod claims;
@@ -25,7 +26,8 @@ use tsunagu_model::names::Name;
 use tsunagu_printer::Printer;
 use tsunagu_printer::yaml::event_manifests;
 
-/// Mirrors a step of the model. One without an event has changed no object.
+/// Mirrors a step of the model, and syncs the pods that are queued. A step without events has
+/// changed no object, so there is nothing to mirror.
 pub(super) fn after_step(cluster: &mut Cluster) {
     if cluster.model.has_unmirrored_events() {
         mirror_model(cluster);
@@ -33,7 +35,8 @@ pub(super) fn after_step(cluster: &mut Cluster) {
     sync_pods(cluster);
 }
 
-/// Mirrors a step that follows a change by a user, which the kubelets may have to look at too.
+/// Mirrors a step that follows a change by a user, and also syncs the pods that the change can
+/// affect.
 pub(super) fn after_user(cluster: &mut Cluster) {
     mirror_model(cluster);
     cluster.runtime.mark_affected(&cluster.store);

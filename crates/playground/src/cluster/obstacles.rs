@@ -1,8 +1,8 @@
-//! Holds a pod back for what the model does not know, and says why its PVCs are not bound or
-//! not mounted.
+//! Keeps a pod from being scheduled or started because of obstacles that the model does not know,
+//! and records events that say why its PVCs are not bound or not mounted.
 //!
-//! There are two such obstacles: the PVC of an ephemeral volume belongs to somebody else, or the
-//! driver of a PV does not run.
+//! There are two such obstacles: the pod does not own the PVC of one of its ephemeral volumes, or
+//! the driver of a PV does not run.
 //!
 //! Source: Kubernetes v1.34 `pkg/kubelet/volumemanager` and `pkg/volume/csi`.
 

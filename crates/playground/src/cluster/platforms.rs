@@ -1,8 +1,8 @@
-//! What the platforms of `platforms.yaml` bring: StorageClasses, node labels, attach limits and
-//! volume sources.
+//! The StorageClasses, node labels, attach limits and volume sources of the Kubernetes platforms in
+//! `platforms.yaml`.
 //!
 //! A tutorial takes the classes of its platform for granted, such as `gp2` or `local-path`. No real
-//! cluster has them all, so each appears here only when a PVC names it.
+//! cluster has them all, so each is added automatically, and only when a PVC names it.
 
 use super::{Cluster, convert, drivers};
 use crate::error::Result;
@@ -71,12 +71,12 @@ impl DriverPattern {
     }
 }
 
-/// The classes that appear when a PVC or a VolumeSnapshot names them.
+/// The classes that are added automatically when a PVC or a VolumeSnapshot names them.
 #[derive(Clone)]
 pub(super) struct PlatformClasses {
-    /// Those that the cluster has never had, by name.
+    /// The classes that can still be added, because the cluster has never had them, by name.
     available: BTreeMap<&'static str, &'static PlatformClass>,
-    /// The UIDs of those that have appeared.
+    /// The UIDs of the classes that have been added automatically.
     added: Vec<String>,
 }
 
@@ -99,15 +99,16 @@ impl PlatformClasses {
         (class.kind() == key.kind).then_some(class)
     }
 
-    /// Keeps a class from appearing, because the cluster now has an object with this key.
+    /// Keeps a class from being added automatically, because the cluster now has an object with
+    /// this key.
     pub(super) fn withdraw(self: &mut Rc<Self>, key: &Key) {
         if self.get(key).is_some() {
             Rc::make_mut(self).available.remove(&*key.name);
         }
     }
 
-    /// Returns whether an object is a class that has appeared by itself, and that the reader's
-    /// `manifest` replaces instead of updating it. An export of that class does not.
+    /// Returns whether `object` is an automatically added class that the reader's `manifest`
+    /// replaces instead of updating it. A manifest exported from that class is a normal update.
     fn is_replaced_by(&self, object: &Object, manifest: &Value) -> bool {
         self.added.iter().any(|uid| uid == object.uid())
             && object.at(meta::FINALIZERS).is_null()
@@ -116,8 +117,8 @@ impl PlatformClasses {
 }
 
 impl Cluster {
-    /// Gives a new cluster the StorageClasses of its scenario, and makes the first the default.
-    /// Unless it `adds_others`, no further ones appear.
+    /// Gives a new cluster the StorageClasses of its scenario, and makes the first the default. If
+    /// `adds_others` is false, no further classes are added automatically.
     pub(crate) fn set_up_platform(&mut self, classes: &[String], adds_others: bool) {
         for name in classes {
             add_class(self, name, self.platform_classes.available[name.as_str()]);
@@ -142,8 +143,8 @@ impl Cluster {
     }
 }
 
-/// Adds the classes that PVCs and VolumeSnapshots are waiting for. This runs after a whole command,
-/// which may have created the reader's own.
+/// Adds the classes that PVCs and VolumeSnapshots are waiting for. This runs only after a whole
+/// command, because the same command may also create the reader's own class of that name.
 pub(super) fn sync_classes(cluster: &mut Cluster) {
     let is_waiting = |claim: &Object| !claim.is_terminating() && claim.volume_name().is_none();
     for claim in cluster.store.select(Kind::CLAIM, is_waiting) {
@@ -179,7 +180,8 @@ fn offer_class(cluster: &mut Cluster, kind: Kind, name: &str) {
     }
 }
 
-/// Removes a class that has appeared by itself, if `manifest` is a valid one of its name.
+/// Deletes the automatically added class at `key` if the reader's `manifest` replaces it. Fails
+/// without deleting anything if the manifest is invalid.
 pub(super) fn delete_if_replaced(cluster: &mut Cluster, key: &Key, manifest: &Value) -> Result {
     let object = cluster.store.get(key);
     if !object.is_some_and(|object| cluster.platform_classes.is_replaced_by(object, manifest)) {
@@ -224,7 +226,7 @@ fn add_class(cluster: &mut Cluster, name: &str, class: &PlatformClass) -> Object
     object
 }
 
-/// Adds the topology label of a driver, as each kubelet does when that registers.
+/// Adds the topology label of a driver to each node, as a kubelet does when the driver registers.
 pub(super) fn label_nodes(cluster: &mut Cluster, driver: &str) {
     let Some([own, standard]) = PLATFORMS.node_labels.get(driver) else {
         return;
@@ -242,7 +244,8 @@ pub(super) fn label_nodes(cluster: &mut Cluster, driver: &str) {
     }
 }
 
-/// Returns the limits of every node. Its CSINode shows those of the drivers that are installed.
+/// Returns the attach limits, which are the same for every node. A CSINode shows only the limits of
+/// the installed drivers.
 pub(super) fn attach_limits() -> Vec<VolumeLimit> {
     let limits = PLATFORMS.attach_limits.iter();
     limits
@@ -267,14 +270,15 @@ pub(super) fn needs_node(provisioner: &str) -> bool {
     PLATFORMS.needs_node.matches(provisioner)
 }
 
-/// Returns the volume source of a provisioner that does not use CSI, with its variables.
+/// Returns the template for the volume source of a provisioner that does not use CSI. It has
+/// variables such as `$name`, which [`replace_source`] fills in.
 pub(super) fn source_template(provisioner: &str) -> Option<&'static Value> {
     let mut sources = PLATFORMS.sources.iter();
     let (_, template) = sources.find(|(pattern, _)| pattern.matches(provisioner))?;
     Some(template)
 }
 
-/// Replaces the CSI source of a new PV, if its provisioner makes another kind.
+/// Replaces the CSI source of a new PV, if its provisioner creates another kind of volume source.
 pub(super) fn replace_source(volume: &mut Value, name: &str) {
     let Some(template) = volume.csi_driver().and_then(source_template) else {
         return;
@@ -301,7 +305,7 @@ pub(super) fn replace_source(volume: &mut Value, name: &str) {
     }
 }
 
-/// Says how the real provisioner would have made a new PV differently.
+/// Adds notes on how the real provisioner would have created a new PV differently.
 pub(super) fn note_differences(notes: &mut Notes, volume: &Object) {
     const MILLI_GIB: u64 = 1000 << 30;
     let provisioner = volume.provisioned_by().unwrap_or_default();

@@ -1,9 +1,9 @@
 //! The controllers that keep a PVC while a pod uses it, and a PV while it is bound.
 //!
-//! The model decides when a PVC or a PV is removed. This module puts the protection finalizers on,
-//! and handles the other finalizers, such as those of a CSI driver, which the model does not know.
-//! None of those keeps the volume of a PV. But a PV that is deleted without the finalizer of its
-//! provisioner leaves its volume behind.
+//! The model decides when a PVC or a PV is removed. This module adds the protection finalizers, and
+//! handles the other finalizers, such as those of a CSI driver, which the model does not know. None
+//! of those finalizers keeps the volume behind a PV from being deleted. But a PV that is deleted
+//! without the finalizer of its provisioner leaves its volume behind.
 //!
 //! Source: Kubernetes v1.34 `pvcprotection`, `pvprotection` and `modifyDeletionFinalizers` in
 //! `pkg/controller/volume`; `handleProtectionFinalizer` of the external-provisioner, and
@@ -22,7 +22,7 @@ pub(super) const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
 pub(super) const VOLUME_PROTECTION: &str = "kubernetes.io/pv-protection";
 /// Keeps a PV until the external-provisioner has deleted its volume.
 const EXTERNAL_DELETION: &str = "external-provisioner.volume.kubernetes.io/finalizer";
-/// Does the same for a provisioner that is built into Kubernetes.
+/// Keeps a PV until a provisioner that is built into Kubernetes has deleted its volume.
 const IN_TREE_DELETION: &str = "kubernetes.io/pv-controller";
 
 pub(super) fn sync(cluster: &mut Cluster) {
@@ -134,7 +134,8 @@ pub(super) fn attacher_finalizer(driver: &str) -> String {
     format!("external-attacher/{}", driver.replace('.', "-"))
 }
 
-/// Returns whether a pod keeps a PVC from being removed. Once shut down, it lets its own ones go.
+/// Returns whether a pod keeps a PVC from being removed. A pod that has shut down no longer
+/// protects the PVCs of its ephemeral volumes.
 pub(super) fn protects(pod: &Object, claim: &Key) -> bool {
     pod.node_name().is_some()
         && pod.claims().any(|(volume, key)| {
@@ -162,7 +163,8 @@ fn hold_if_needed(cluster: &mut Cluster, claim: &Object) {
 }
 
 /// Removes the finalizer of a PV's provisioner if its volume has been deleted, or is to be kept. As
-/// in a real cluster, it stays on a deleted PV with the policy `Delete` that was never Released.
+/// in a real cluster, the finalizer stays on a deleted PV that has the policy `Delete` and was
+/// never Released.
 pub(super) fn release_from_provisioner(cluster: &mut Cluster, volume: &Object) {
     let csi = csi_source(volume.spec());
     let driver = csi.as_ref().map(|csi| csi.text("/driver"));

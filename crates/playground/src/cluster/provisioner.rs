@@ -1,4 +1,4 @@
-//! The external-provisioner, as far as the model leaves it out: the PVCs that it rejects, and the
+//! The parts of the external-provisioner that the model leaves out: which PVCs it rejects, and the
 //! details of the PVs that it creates.
 //!
 //! Source: `prepareProvision` and `Provision` of the external-provisioner v5.
@@ -117,7 +117,8 @@ fn node_error(claim: &Object, class: &Object) -> Option<String> {
         .then(|| "configuration error, no node was specified".into())
 }
 
-/// Returns the notes that a StorageClass cannot provision anything, if that is so.
+/// Returns notes for the reader if a StorageClass has an unknown reserved parameter, which makes
+/// provisioning fail.
 pub(super) fn parameter_notes(world: &World, class: &Object) -> Vec<Text> {
     let Some(name) = rejected_parameter(world, class) else {
         return Vec::new();
@@ -130,7 +131,8 @@ pub(super) fn parameter_notes(world: &World, class: &Object) -> Vec<Text> {
     notes
 }
 
-/// Returns the rest of a parameter's key, if it is [`RESERVED`] but has no meaning.
+/// Returns a parameter's key without the [`RESERVED`] prefix, if it has that prefix but is not a
+/// known parameter.
 pub(super) fn unknown_reserved_name(key: &str) -> Option<&str> {
     key.strip_prefix(RESERVED)
         .filter(|name| real_names("parameters").all(|known| known != *name))

@@ -1,4 +1,4 @@
-//! The deprecated reclaim policy `Recycle`, which the model takes for `Retain`.
+//! The deprecated reclaim policy `Recycle`, which the model treats as `Retain`.
 //!
 //! Source: Kubernetes v1.34 `recycleVolumeOperation` in `pkg/controller/volume/persistentvolume`.
 //!

@@ -1,7 +1,7 @@
 //! The API server's handlers for a user's create, update and delete.
 //!
-//! A request is validated by the store, checked by [`admission`], and offered to the model if that
-//! may reject it. Only then is it stored.
+//! A request is validated by the store, checked by [`admission`], and then applied to the model if
+//! it is of a type that the model can reject. Only then is it stored.
 //!
 //! A request that is refused as not simulated may have changed the cluster already. The terminal
 //! undoes that, with the rest of its command.
@@ -108,14 +108,15 @@ impl Cluster {
         Ok(())
     }
 
-    /// Runs a command on the object `key`, and words a rejection as the API server does.
+    /// Applies a command to the model. A rejection becomes the API server's error about the object
+    /// `key`.
     pub(crate) fn execute(&mut self, key: &Key, command: &Command) -> Result {
         self.activity.begin_request();
         let result = self.model.apply(command);
         result.map_err(|rejection| api_error(key, rejection.rule))
     }
 
-    /// Stores an object without any checks, and links it to the one of its name in the model.
+    /// Stores an object without any checks, and links it to the model's object with the same name.
     pub(super) fn add(&mut self, key: &Key, manifest: Value) -> Object {
         let object = self.store.create(key, manifest);
         self.model.link(&object);

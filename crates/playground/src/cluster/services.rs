@@ -14,8 +14,8 @@ use serde_json::{Value, json};
 
 const NODE_PORT: &str = "/nodePort";
 
-/// Returns the manifest of any object, with what it lacks if it is a Service. Rejects an address or
-/// a port that another Service has.
+/// Returns the manifest of an object. For a Service, first allocates the addresses and node ports
+/// that it lacks, and rejects an address or a port that another Service has.
 pub(super) fn with_addresses(store: &Store, object: &Object) -> Result<Value> {
     let (key, mut manifest) = (&object.key, Value::clone(object));
     if key.kind != Kind::SERVICE || object.service_type() == "ExternalName" {

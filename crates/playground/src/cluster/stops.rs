@@ -1,5 +1,5 @@
-//! Explains with a note the stops at which a real cluster would stop too, but that look like a fault
-//! of the playground.
+//! Adds notes that explain why a PVC is not making progress, in cases where a real cluster would
+//! behave the same but the reader might suspect a bug in the playground.
 
 use super::{Cluster, platforms};
 use crate::objects::{ClaimExt, ClassExt, ResourceExt, StorageExt};
@@ -8,8 +8,9 @@ use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{ClaimId, ClaimMatcher, ClaimSpec, Volume};
 use tsunagu_model::names::Name;
 
-/// Names the PVs that the default class keeps from new PVCs. This runs after a whole command, whose
-/// file may have the PV after the PVC, but before they are bound to others.
+/// Adds a note when a Pending PVC would bind to an existing PV if it had not been given the default
+/// class. This runs after a whole command, because a file may list the PV after the PVC, but before
+/// the PVC is bound to another PV.
 pub(super) fn explain_default_class(cluster: &mut Cluster) {
     let claims = pending_claims(&cluster.store);
     for note in Vec::from_iter(claims.filter_map(|claim| passed_over(cluster, claim))) {
@@ -17,7 +18,8 @@ pub(super) fn explain_default_class(cluster: &mut Cluster) {
     }
 }
 
-/// Says what PVCs still wait for once the clock has caught up with a command.
+/// Adds notes on what PVCs are still waiting for once the clock has caught up with a command: a
+/// missing StorageClass, or a file system expansion.
 pub(super) fn explain_waits(cluster: &mut Cluster) {
     let store = &cluster.store;
     let missing = pending_claims(store).filter_map(|claim| missing_class(store, claim));

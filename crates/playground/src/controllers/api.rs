@@ -19,7 +19,7 @@ use tsunagu_i18n::localized;
 use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml::remove_nulls;
 
-/// The name for a new dependent that gets a generated one, such as `web-x7k2p`.
+/// Pass this as the name of a new dependent to give it a generated name, such as `web-x7k2p`.
 pub(super) const GENERATED_NAME: &str = "";
 
 /// Decides whether a valid object can be simulated.
@@ -29,7 +29,7 @@ type Admission<'a> = &'a dyn Fn(&Object, &Store) -> error::Result;
 pub(super) enum Rejection {
     /// The API server has rejected it with this message.
     Server(String),
-    /// It has something that is not simulated, which this names in English.
+    /// The object uses a feature that is not simulated. The string names that feature in English.
     NotSimulated(String),
 }
 
@@ -76,14 +76,15 @@ impl<'a> Api<'a> {
         }
     }
 
-    /// Syncs each object of a kind that is not being deleted, as it was before the first sync.
+    /// Calls `sync` on each object of a kind that is not being deleted. The objects are listed
+    /// once, so a call does not get the changes that earlier calls have made to its object.
     pub(super) fn sync_all(&mut self, kind: Kind, sync: fn(&mut Api<'_>, &Object)) {
         for object in self.active(kind) {
             sync(self, &object);
         }
     }
 
-    /// Does that only for the objects in the [work set](super::work_set).
+    /// Like [`Self::sync_all`], but only for the objects in the [work set](super::work_set).
     pub(super) fn sync_changed(&mut self, kind: Kind, sync: fn(&mut Api<'_>, &Object)) {
         for object in self.active(kind) {
             self.update_work_set();
@@ -278,8 +279,8 @@ impl Api<'_> {
         self.record_once(about, Notice::warning(&source, reason, message));
     }
 
-    /// Records an event about a lasting state, unless the store still has it or its namespace would
-    /// delete it again.
+    /// Records an event about a lasting state, unless the store still has that event. Records
+    /// nothing in a terminating namespace, where the event would be deleted again.
     pub(super) fn record_once(&mut self, about: &Key, notice: Notice<'_>) {
         self.is_requeued = true;
         let namespace = self.get(&Kind::NAMESPACE.key("", &about.namespace));

@@ -1,5 +1,5 @@
-//! The controllers that keep the Endpoints and the EndpointSlice of each Service. These are only
-//! shown: a request finds its pod without them.
+//! The controllers that keep the Endpoints and the EndpointSlice of each Service. These objects are
+//! only for display: a request is routed to its pod without them.
 //!
 //! Source: Kubernetes v1.34 `pkg/controller/endpoint`, `pkg/controller/endpointslice`, and
 //! `pkg/controlplane/reconcilers` for those of the API server.

@@ -10,11 +10,12 @@ use crate::objects::WorkloadExt;
 use crate::seeds::{hash, seed, suffix};
 use crate::store::{Kind, Object};
 
-/// Returns the hash that names the pod template of a workload. As after a real collision, it is a
-/// new one if a ReplicaSet that no longer fits its Deployment has the usual name.
+/// Returns the hash that names the pod template of a workload. If a ReplicaSet that no longer
+/// matches its Deployment already has the resulting name, a new hash is chosen, as after a real
+/// hash collision.
 ///
-/// It follows from how many other templates the workload had before this one, and not from the
-/// contents, so that a new default in the simulator does not rename the pods in saved work.
+/// The hash is derived from how many other templates the workload had before this one, and not from
+/// the contents, so that a new default in the simulator does not rename the pods in saved work.
 pub(super) fn template_hash(api: &mut Api<'_>, workload: &Object) -> String {
     let key = &workload.key;
     let hash_at = |index: usize| suffix(seed(&key.path(), index as u64), 10);

@@ -82,7 +82,7 @@ pub(super) fn sync(api: &mut Api<'_>, job: &Object) {
     api.set_status(&job.key, status);
 }
 
-/// Lets go of the pods that no running Job will count.
+/// Removes the tracking finalizer from the pods that no running Job will count.
 pub(super) fn release_abandoned_pods(api: &mut Api<'_>) {
     let is_running = |job: &Object| !job.is_terminating() && final_condition(job).is_none();
     let has_running_job = |pod: &Object| {

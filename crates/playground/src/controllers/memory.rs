@@ -11,9 +11,9 @@ use tsunagu_model::time::Millis;
 #[derive(Clone, Default)]
 pub(crate) struct Memory {
     pub(crate) work_set: WorkSet,
-    /// When one of them next acts by itself.
+    /// When a controller next has to run, even if nothing changes.
     pub(crate) timer: Timer,
-    /// When a CronJob is next due. This is apart from the timer, because a schedule has no end.
+    /// When a CronJob is next due. This is separate from `timer`, because a schedule never ends.
     pub(crate) next_cron_job: Timer,
     /// When each Job may replace a failed pod, by its UID.
     pub(super) job_backoffs: BTreeMap<String, Millis>,

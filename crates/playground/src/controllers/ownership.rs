@@ -9,14 +9,13 @@ use crate::objects::{ResourceExt, WorkloadExt, meta};
 use crate::store::{Kind, Object};
 use serde_json::Value;
 
-/// Adopts the objects without a controller that `owner` selects, releases those of its own that it
-/// no longer selects, and returns all that it then controls, as they were before their adoption.
+/// Adopts the orphans that the selector of `owner` matches, and releases the dependents that it no
+/// longer matches. Returns all objects that `owner` then controls, as they were before adoption.
 pub(super) fn adopt_and_release(api: &mut Api<'_>, owner: &Object, kind: Kind) -> Vec<Object> {
     adopt_and_release_if(api, owner, kind, |_| true)
 }
 
-/// Does what [`adopt_and_release`] does for an owner that selects only those objects for which
-/// `is_member` holds too.
+/// Like [`adopt_and_release`], but an object must satisfy `is_member` as well as the selector.
 pub(super) fn adopt_and_release_if(
     api: &mut Api<'_>,
     owner: &Object,

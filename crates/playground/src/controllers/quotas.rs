@@ -1,5 +1,5 @@
 //! The ResourceQuota controller, which shows in the status of a quota how much of it is used.
-//! Admission does not rely on that, but counts by itself.
+//! Admission does not read that status, but computes the usage itself.
 //!
 //! Source: Kubernetes v1.34 `pkg/controller/resourcequota`.
 

@@ -2,8 +2,8 @@
 //!
 //! Source: Kubernetes v1.34 `pkg/controller/replicaset`.
 //!
-//! Not modeled: creating pods in growing batches, `fullyLabeledReplicas`, and that restarts and
-//! rounded ages decide which pod is deleted.
+//! Not modeled: creating pods in growing batches, `fullyLabeledReplicas`, and the use of restart
+//! counts and rounded ages to choose which pod to delete.
 
 use super::api::{Api, Rejection};
 use super::ownership::adopt_and_release;

@@ -1,11 +1,11 @@
 //! Keeps the controllers from syncing an object again while nothing that it depends on has changed.
 //!
-//! This stands for their informers and work queues, but must never change a result.
-//! `cluster/tests.rs` compares clusters with and without it.
+//! This stands for their informers and work queues. It keeps a large cluster fast, and must never
+//! change a result. `cluster/tests.rs` runs random commands on clusters with and without it.
 //!
-//! It lists the objects that need *no* work, and empties that list after any write that it does not
-//! understand. A controller that starts to read another kind is therefore safe, unless that is one
-//! of [`UNREAD_KINDS`] or [`OWNED_KINDS`].
+//! It lists the objects that need *no* work, and empties that list after any write whose effects it
+//! cannot determine. A controller can therefore start to read another kind without a change here,
+//! unless that kind is in [`UNREAD_KINDS`] or [`OWNED_KINDS`].
 
 use crate::json::JsonExt;
 use crate::objects::{ResourceExt, meta};
@@ -40,7 +40,8 @@ impl WorkSet {
         !self.settled.contains(object.uid())
     }
 
-    /// Takes an object out, after a sync that has neither done anything nor left anything to do.
+    /// Removes an object from the work set, after a sync that changed nothing and left nothing to
+    /// do.
     pub(super) fn settle(&mut self, object: &Object) {
         Rc::make_mut(&mut self.settled).insert(object.uid().into());
     }

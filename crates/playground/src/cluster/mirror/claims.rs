@@ -30,8 +30,9 @@ pub(super) fn mirror(cluster: &mut Cluster, step: &ModelStep<'_>) {
     }
 }
 
-/// Returns the event that replaces one about a Pending PVC, if that is an exported one. It claims to
-/// have been bound, which the model does not know, and so is Lost.
+/// Converts a `ClaimPending` event to `ClaimLost` if the PVC's phase in the store is `Lost`. This
+/// happens to a PVC created from an exported manifest: its annotation says that it has been bound,
+/// which the model does not know.
 pub(super) fn as_loss(cluster: &Cluster, event: &Event) -> Option<Event> {
     let id = event
         .refs

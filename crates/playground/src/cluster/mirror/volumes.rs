@@ -102,7 +102,7 @@ fn size_and_status(mut printed: Value, object: &Object, now: Millis) -> Vec<(&'s
     fields_of(&printed, &[volume::CAPACITY, meta::STATUS])
 }
 
-/// Records the event of a PV whose volume nothing in the model can delete.
+/// Records `VolumeFailedDelete` for a PV whose volume no driver in the model can delete.
 pub(super) fn record_failure(cluster: &mut Cluster, event: &Event) {
     if let Some(id) = event.refs.volume
         && let Some(object) = cluster.model.volume_object(&cluster.store, id)

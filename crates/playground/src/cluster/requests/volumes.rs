@@ -1,7 +1,7 @@
 //! Turns a user's new or changed PV into commands of the model.
 //!
-//! A PV by hand can name any disk and any PVC, and most ways to rescue data go through that. What
-//! the model could not follow is refused.
+//! A manually created PV can name any disk and any PVC, and most ways to rescue data rely on that.
+//! A change that the model cannot represent is refused as not simulated.
 
 use crate::cluster::{Cluster, convert, drivers};
 use crate::error::{Error, Result};

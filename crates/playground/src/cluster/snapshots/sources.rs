@@ -1,6 +1,6 @@
 //! The `dataSource` of a new volume: a snapshot to restore, or a PVC to clone.
 //!
-//! The model knows only clones, and no files. It takes a restored snapshot for an empty volume.
+//! The model knows only clones, and no files. It treats a volume restored from a snapshot as empty.
 //!
 //! Source: `getSnapshotSource` of the external-provisioner v5.
 
@@ -13,7 +13,7 @@ use crate::store::{Kind, Object, Store};
 use tsunagu_model::cluster::VolumeId;
 use tsunagu_shell::Inode;
 
-/// Returns the provisioner's words for why it cannot copy the data source of a PVC, if so.
+/// Fails with the provisioner's error message if the data source of a PVC cannot be copied.
 pub(in crate::cluster) fn check_source(
     cluster: &Cluster,
     claim: &Object,

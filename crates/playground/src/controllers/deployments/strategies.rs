@@ -51,7 +51,7 @@ impl Rollout<'_, '_> {
         }
     }
 
-    /// Follows a change of `replicas`, without taking the rollout any further.
+    /// Scales the ReplicaSets after a change of `replicas`, without advancing the rollout.
     pub(super) fn rescale(&mut self) {
         let active: Vec<Object> = self.active_sets().cloned().collect();
         if active.len() <= 1 {

@@ -58,8 +58,9 @@ impl StatefulSetSync<'_, '_> {
         Ok(())
     }
 
-    /// Tries to give an adopted pod the PVCs that it lacks, and returns `false` if it lacks any. The
-    /// API server never lets the volumes of a pod change, so somebody has to delete that pod.
+    /// Tries to give an adopted pod the PVCs that it lacks, and returns `false` if it lacks any.
+    /// The API server never lets the volumes of a pod change, so such a pod stays until a user
+    /// deletes it.
     pub(super) fn update_storage(&mut self, ordinal: u64) -> bool {
         let set = self.set;
         // This sync may have adopted the pod, and an update needs its latest version.
@@ -85,8 +86,9 @@ impl StatefulSetSync<'_, '_> {
         false
     }
 
-    /// Makes the PVCs of an existing replica dependents of the object with which they are to be
-    /// deleted, unless something else controls them.
+    /// Applies `persistentVolumeClaimRetentionPolicy` to the PVCs of an existing replica: makes
+    /// them dependents of the pod or the StatefulSet with which they are to be deleted, unless
+    /// something else controls them.
     pub(super) fn apply_retention_policy(&mut self, ordinal: u64) {
         let set = self.set;
         let Some(pod) = self.pods.get(&ordinal) else {

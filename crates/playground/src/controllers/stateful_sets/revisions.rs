@@ -14,7 +14,8 @@ use serde_json::json;
 /// Where a ControllerRevision has its pod template.
 pub(super) const TEMPLATE: &str = "/data/spec/template";
 
-/// Returns the ControllerRevision of the pod template, which it creates or renumbers as the latest.
+/// Returns the ControllerRevision for the current pod template. Creates or renumbers it if
+/// necessary, so that it is the latest revision.
 pub(crate) fn update_revision(api: &mut Api<'_>, set: &Object) -> Option<Object> {
     let revisions = adopt_and_release(api, set, Kind::CONTROLLER_REVISION);
     let numbers = revisions.iter().map(|revision| revision.revision());
