@@ -1,6 +1,6 @@
 //! The ways in which a command can fail.
 //!
-//! A failure that a real cluster would have is in the real words, and stays in English. Whatever
+//! An error that a real cluster would report has the real message, and stays in English. Whatever
 //! the simulator cannot answer is refused in the reader's language, instead of being guessed.
 
 mod alternatives;
@@ -116,7 +116,7 @@ impl Error {
 }
 
 /// Returns the candidate of which `word` is most likely a typo: one that is at most two edits away,
-/// or one edit if the word is short. Case is ignored, and the first of equals wins.
+/// or fewer if the word is short. Case is ignored, and the first candidate wins a tie.
 pub(crate) fn nearest<'c>(
     word: &str,
     candidates: impl IntoIterator<Item = &'c str>,

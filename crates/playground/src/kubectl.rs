@@ -51,8 +51,8 @@ use tsunagu_shell::{Call, STDERR};
 pub(crate) struct Client {
     /// The namespace of the context.
     pub(crate) namespace: Option<String>,
-    /// The remote process to which the terminal is connected, then the one to which that is, and so
-    /// on.
+    /// The chain of remote processes behind the terminal, outermost first. Each nested `ssh` or
+    /// `kubectl exec` adds one.
     pub(crate) connections: Vec<ProcessId>,
     /// What `kubectl why` has left for the diagnosis to answer.
     pub(crate) question: Option<Question>,
@@ -66,7 +66,7 @@ pub(crate) struct Kubectl<'a, 'c> {
     pub(crate) call: &'a mut Call<'c>,
     /// The workstation, or the node on which the reader has logged in.
     pub(crate) place: Place,
-    /// The number of [`Client::connections`] that lead there.
+    /// The number of [`Client::connections`] between the terminal and `place`.
     pub(crate) depth: usize,
     /// The argument of `-n`.
     pub(crate) namespace: Option<String>,

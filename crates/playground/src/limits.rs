@@ -22,7 +22,8 @@ pub const CONTAINERS: usize = 10;
 pub const KUSTOMIZATIONS: usize = 10;
 /// How often one command line can sleep, before it is interrupted.
 pub const SLEEPS: usize = 120;
-/// The work after which an input is interrupted, in the steps of [`tsunagu_shell::limits::STEPS`].
+/// The work after which an input is interrupted. Work is counted in steps, the same unit as in
+/// [`tsunagu_shell::limits::STEPS`].
 pub const INPUT_STEPS: u64 = 3_000_000;
 /// The number of writes at one instant after which the controllers count as looping.
 pub const WRITES: u64 = 5_000;
@@ -42,9 +43,10 @@ pub const PROSE_CHARACTERS: usize = 2_000;
 pub const CODE_SPANS: usize = 20;
 /// The work after which a check fails. All checks together may cost as much as one input.
 pub const CHECK_STEPS: u64 = INPUT_STEPS / CHECKS as u64;
-/// The number of vanished files, of all pods or of one volume, for which a copy is looked for.
+/// The number of vanished files that are checked for a surviving copy. It applies to all pods
+/// together, and to each volume.
 pub const LOST_FILES: usize = 20;
-/// The number of states that are kept of one input, for the picture to play.
+/// The number of intermediate cluster states that are kept per input, for the picture to animate.
 pub const TRAIL: usize = 40;
 /// The work of a whole session, after which the clock stops.
 pub const SESSION_STEPS: u64 = 10 * INPUT_STEPS;
@@ -52,11 +54,11 @@ pub const SESSION_STEPS: u64 = 10 * INPUT_STEPS;
 pub const TIME: Millis = Millis::hours(24);
 /// The number of nodes in a placement.
 pub const NODES: usize = 9;
-/// The number of nodes, zones, links and other domains in a placement. The `quorum` simulator has
-/// 64 domains, of which each of these takes one for its power and one for its network.
+/// The number of nodes, zones, links and other domains in a placement. The `quorum` simulator
+/// supports 64 domains, and each domain here uses two of them: one for power and one for network.
 pub const DOMAINS: usize = 32;
-/// The number of entries in a mount table after which `mount` fails, and of the node's mounts that
-/// one container gets.
+/// The number of entries in a mount table after which `mount` fails. It also limits how many of a
+/// node's mounts propagate to one container.
 pub const MOUNTS: usize = 200;
 /// The number of volume mounts of a container that have a `mountPropagation`.
 pub const PROPAGATIONS: usize = 10;

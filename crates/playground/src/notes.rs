@@ -7,9 +7,10 @@ use tsunagu_i18n::{Lang, Text};
 /// The notes of a session.
 #[derive(Clone, Default)]
 pub(crate) struct Notes {
-    /// The subjects that have been mentioned. A note that is said once is its own subject.
+    /// The subjects that have been mentioned. [`Notes::say`] uses a note's English text as its
+    /// subject.
     said: Rc<BTreeSet<String>>,
-    /// The notes that no output has yet.
+    /// The notes that have not been added to an output yet.
     pending: Vec<Text>,
 }
 

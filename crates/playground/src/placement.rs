@@ -40,7 +40,8 @@ pub struct Machine {
 }
 
 impl Machine {
-    /// Returns the key and the value of each label that reserves it, and that is also a taint.
+    /// Returns the key and the value of the label for each of its roles, control plane and gVisor.
+    /// Each label is also a taint, which reserves the node.
     pub fn roles(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
         let control_plane = self
             .control_plane
@@ -49,7 +50,7 @@ impl Machine {
         control_plane.into_iter().chain(gvisor)
     }
 
-    /// Returns the domains that it needs, starting with itself.
+    /// Returns the failure domains that the machine depends on, starting with the machine itself.
     pub(crate) fn dependencies(&self) -> Vec<&str> {
         let own = [&self.name, &self.zone].into_iter();
         own.chain(self.domains.values())
@@ -101,8 +102,8 @@ impl Placement {
     }
 
     /// Returns the domains whose networks lie between two machines with these
-    /// [dependencies](Machine::dependencies): those that only one of them is in, and the links
-    /// between those.
+    /// [dependencies](Machine::dependencies): each domain that contains only one of the machines,
+    /// and each link between two such domains.
     pub(crate) fn route<'a>(&'a self, from: &[&'a str], to: &[&'a str]) -> Vec<&'a str> {
         let is_crossed = |domain: &&str| from.contains(domain) != to.contains(domain);
         let mut route: Vec<_> = from.iter().chain(to).copied().filter(is_crossed).collect();

@@ -76,14 +76,14 @@ pub(crate) struct Runtime {
     pub(crate) lang: Lang,
     pub(crate) notes: Notes,
     pub(crate) domains: FailureDomains,
-    /// Every file system, by a name that says whose it is: that of a machine, `DRIVER^HANDLE` for a
-    /// CSI volume, `SERVER:` for NFS, `container POD INDEX`, `snapshot HANDLE`, or its path on a
-    /// node for a tmpfs.
+    /// Every file system, keyed by a name that identifies its owner: a machine's name,
+    /// `DRIVER^HANDLE` for a CSI volume, `SERVER:` for NFS, `container POD INDEX`,
+    /// `snapshot HANDLE`, or the path on the node for a tmpfs.
     pub(crate) disks: Disks,
 
     /// Where the files of each PV are. An entry outlives its PV.
     sources: Rc<BTreeMap<VolumeId, Source>>,
-    /// The PVs among them that have each whole disk.
+    /// The PVs whose source is a whole disk, by the name of that disk.
     volumes_by_disk: Rc<BTreeMap<Rc<str>, BTreeSet<VolumeId>>>,
     /// What deleted volumes last contained.
     destroyed: BTreeMap<VolumeId, Option<Inode>>,
@@ -94,9 +94,9 @@ pub(crate) struct Runtime {
     last_mount: u32,
 
     sandboxes: BTreeMap<PodId, Rc<PodSandbox>>,
-    /// The pods that their kubelet has to look at.
+    /// The pods that are queued for a sync by their kubelet.
     dirty: BTreeSet<PodId>,
-    /// The pods whose status in the store has all that the model knows of them and of their nodes.
+    /// The pods whose stored status reflects the model's current state of the pod and its node.
     reported: BTreeSet<PodId>,
 
     processes: BTreeMap<ProcessId, Rc<Process>>,
@@ -106,7 +106,7 @@ pub(crate) struct Runtime {
     /// The work of all processes so far, in the steps of [`crate::limits::INPUT_STEPS`].
     pub(crate) steps: u64,
 
-    /// The pod and the port behind each port of the workstation.
+    /// For each forwarded port of the workstation, the pod and the port that it leads to.
     pub(crate) forwarded_ports: BTreeMap<u64, (PodId, u64)>,
     /// The file for which `kubectl edit` or `vi` is waiting.
     pub(crate) edited: Option<EditedFile>,
@@ -118,7 +118,7 @@ pub(crate) enum Place {
     /// The reader's own machine.
     Workstation,
     Node(NodeId),
-    /// The index counts the init containers first.
+    /// A container, as its pod and its index in that pod. Init containers come first.
     Container(PodId, usize),
 }
 
@@ -221,7 +221,8 @@ impl Runtime {
         self.disks.get(WORKSTATION)?.get(HOME)
     }
 
-    /// Ends what users have started and mounted on a node. Its kubelet looks after the pods.
+    /// Kills the processes and removes the mounts that users have created on a node. The node's
+    /// pods are left to its kubelet.
     pub(crate) fn power_off(&mut self, node: NodeId) {
         self.kill_all(Place::Node(node));
         let mounts = self.node_mounts.entry(node).or_default();
@@ -240,7 +241,7 @@ impl Runtime {
         self.sandboxes.get(&id).map(|sandbox| &sandbox.pod)
     }
 
-    /// Returns the container that a place is, if it is one.
+    /// Returns the container at a place, or `None` for a node or the workstation.
     pub(crate) fn container(&self, place: Place) -> Option<&Container> {
         let Place::Container(pod, index) = place else {
             return None;

@@ -62,7 +62,8 @@ impl Schedule {
         from_civil(next.ok()?)
     }
 
-    /// Returns the last time up to `now`. One before the start of the simulation is zero.
+    /// Returns the last scheduled time up to `now`. A time before the start of the simulation is
+    /// returned as zero.
     pub(crate) fn latest(&self, now: Millis) -> Option<Millis> {
         let latest = self.0.find_previous_occurrence(&to_civil(now)?, true);
         from_civil(latest.ok()?)

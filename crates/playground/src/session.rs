@@ -1,8 +1,8 @@
 //! The inputs of a reader and their results. Undo and links both replay them.
 //!
 //! [`Session::push`] gives an input to the [`Terminal`], records an [`Entry`] with the states
-//! before and after it, and then lets the clock catch up. That last part is not in the entry: a
-//! [`rewind`] or a replay advances the clock to the start of the next entry instead.
+//! before and after it, and then lets the clock catch up. The entry does not include the catching
+//! up: a [`rewind`] or a replay advances the clock to the start of the next entry instead.
 
 mod draft;
 mod encoding;
@@ -39,7 +39,8 @@ pub struct Session {
     terminal: Rc<Terminal>,
     /// The result of the checks on `terminal`, once it has been asked for.
     progress: OnceCell<Progress>,
-    /// The session as it was after a rewind, for as long as the inputs since then have only read.
+    /// The session as it was right after an undo or redo. It is kept while all inputs since then
+    /// have been read-only.
     rewound: Option<Rc<Session>>,
     /// The states since [`Session::start_trail`]. It is lent to the cluster while that runs.
     trail: Option<Vec<Rc<Cluster>>>,
@@ -52,7 +53,8 @@ pub struct Entry {
     pub input: Input,
     /// The [prompt](Terminal::prompt) before it.
     pub prompt: String,
-    /// Whether a shell took it as a new command, and not as more of one or as a program's input.
+    /// Whether the input started a new shell command, as opposed to continuing one or being read by
+    /// a program.
     pub is_command: bool,
     /// What it printed.
     pub output: Output,
@@ -149,8 +151,8 @@ impl Session {
 
 /// Adding inputs.
 impl Session {
-    /// Adds an input at the current moment. It replaces everything after that moment, unless it
-    /// only reads and passes no step.
+    /// Adds an input at the current moment. This discards the undone entries, unless the input is
+    /// read-only and completes no step of a guided challenge.
     pub fn push(&mut self, input: Input) {
         self.save_and_push(Vec::new(), input);
     }
@@ -160,15 +162,16 @@ impl Session {
         self.trail = Some(vec![Rc::new(self.terminal.cluster.clone())]);
     }
 
-    /// Returns the state at [`Session::start_trail`], and then that after each instant at which
-    /// something has happened, up to [`limits::TRAIL`] in all. No further ones are kept.
+    /// Stops recording, and returns the cluster's state at [`Session::start_trail`], followed by
+    /// its state after each instant at which something happened. Only the first [`limits::TRAIL`]
+    /// states are kept.
     pub fn take_trail(&mut self) -> Vec<Rc<Cluster>> {
         self.trail.take().unwrap_or_default()
     }
 
-    /// Saves files, each a name and a text, and then adds an input as [`Session::push`] does. The
-    /// files are not a change by themselves. Returns `false` if one is refused, or the session is
-    /// full; the input is then left out.
+    /// Saves files, each a name and a text, and then adds an input as [`Session::push`] does.
+    /// Saving the files does not by itself discard the undone entries. Returns `false`, without
+    /// adding the input, if a file is refused or the session is full.
     pub(crate) fn save_and_push(&mut self, files: Vec<(String, String)>, input: Input) -> bool {
         let mut rewound = self.rewind_to_keep(&files);
         let is_accepted = files.iter().all(|(name, text)| self.save(name, text)) && !self.is_full();

@@ -168,7 +168,7 @@ impl Store {
         self.get(&Kind::CLASS.key("", object.class_name()?))
     }
 
-    /// Returns whether a PVC has its class because it asked for it, and not by default.
+    /// Returns whether a PVC named its StorageClass explicitly, rather than getting the default.
     pub(crate) fn has_chosen_class(&self, claim: &Object) -> bool {
         self.chosen_classes.get(&claim.key) == Some(&true)
     }
@@ -189,7 +189,7 @@ impl Store {
         self.owner(object, object.controller()?)
     }
 
-    /// Returns the controller of a pod, or the Deployment above that.
+    /// Returns the controller of a pod, or the Deployment that controls that controller.
     pub(crate) fn workload_of(&self, pod: &Object) -> Option<&Object> {
         let owner = self.controller_of(pod)?;
         self.controller_of(owner)
@@ -292,7 +292,7 @@ impl Store {
         }
     }
 
-    /// Removes a finalizer, and with the last one an object that is being deleted.
+    /// Removes a finalizer. Removing the last finalizer completes a pending deletion.
     pub(crate) fn remove_finalizer(&mut self, key: &Key, name: &str) {
         if let Some(object) = self.get(key)
             && object.has_finalizer(name)

@@ -1,6 +1,6 @@
 //! The reader's terminal: a shell on the workstation, which also has `kubectl`, `sim` and `ssh`.
 //!
-//! A line such as `kubectl delete pod db-0` takes this way:
+//! A line such as `kubectl delete pod db-0` goes through these steps:
 //!
 //! 1. [`Terminal::receive`] types it into the shell, in a transaction that is undone if the line
 //!    meets something that is not simulated.

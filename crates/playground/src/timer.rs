@@ -1,4 +1,4 @@
-//! When a controller, a kubelet or a probe next runs without a change to wake it.
+//! A timer that wakes a controller, a kubelet or a probe even if nothing has changed.
 
 use tsunagu_model::time::Millis;
 

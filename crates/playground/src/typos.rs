@@ -1,4 +1,4 @@
-//! Tells a typo, which gets the real error, from a name that exists but is not simulated.
+//! Distinguishes a typo, which gets the real error, from a name that exists but is not simulated.
 //!
 //! Source: the help of kubectl 1.34 for the names, which are in `typos.yaml`. The errors are in the
 //! words of kubectl and of Cobra, its parser of arguments.
@@ -61,8 +61,8 @@ pub(crate) fn long_flags(command: &Command) -> impl Iterator<Item = String> {
         .filter_map(|argument| Some(format!("--{}", argument.get_long()?)))
 }
 
-/// Rejects the value of a flag of kubectl that takes only a few. A flag that is not listed here
-/// takes a boolean.
+/// Rejects an invalid value for a kubectl flag that has a fixed set of values. A flag that this
+/// function does not list is treated as a boolean.
 pub(crate) fn unknown_value(flag: &str, value: &str) -> Error {
     let (real, message) = match flag {
         "--cascade" => (

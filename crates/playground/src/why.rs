@@ -14,7 +14,8 @@ pub struct Question {
     pub objects: Vec<(String, String)>,
     /// Whether `sim fail-driver` is in effect.
     pub is_driver_failing: bool,
-    /// For each node, the commands that repair the failed links and the failed domains around it.
+    /// For each node, the commands that repair the failed links and the failed domains that contain
+    /// the node.
     pub repairs: BTreeMap<String, Vec<String>>,
     /// The `minAvailable` and `maxUnavailable` of each `NAMESPACE/pdb/NAME`, as a JSON object.
     pub budgets: BTreeMap<String, String>,

@@ -1,7 +1,8 @@
-//! A session together with what the reader has typed, which no rewind takes back.
+//! A session together with the drafts in the editor, which undo does not revert.
 //!
 //! The text in the editor is a draft until the next input, before which it is saved as a file. If a
-//! command then changes that file, the draft is kept but ends there, so that an undo restores it.
+//! command then changes that file, the editor shows the changed file. The draft is kept, so undoing
+//! the command restores it.
 
 use crate::runtime::editor;
 use crate::session::Session;
@@ -19,14 +20,15 @@ pub struct Workspace {
     drafts: Drafts,
 }
 
-/// The inputs up to the current moment, and the drafts, for somebody else.
+/// The contents of a link for sharing: the inputs up to the current moment, and the drafts.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Link {
-    /// For [`Session::replay`].
+    /// The encoded inputs, for [`Session::replay`].
     pub steps: String,
     /// Whether one of the inputs writes a Secret.
     pub has_secret: bool,
-    /// Whether it has every draft. One can be too large, or the session full.
+    /// Whether the link includes every draft. A draft is left out if it is too large, or if the
+    /// session is full.
     pub is_complete: bool,
 }
 
@@ -99,8 +101,8 @@ impl Workspace {
         true
     }
 
-    /// Returns the session up to the current moment with the drafts saved, and whether it has them
-    /// all.
+    /// Returns the session up to the current moment with the drafts saved, and whether every draft
+    /// could be saved.
     #[must_use]
     pub fn with_drafts(&self) -> (Session, bool) {
         let mut session = self.session.clone();

@@ -102,8 +102,8 @@ const ALTERNATIVES: &[Alternative] = &[
     },
 ];
 
-/// Returns `subject`, followed in parentheses by the alternative to one of its words. Returns
-/// `None` if that has none.
+/// Returns `subject`, followed in parentheses by what to use instead of `word`, which is a part of
+/// `subject`. Returns `None` if `word` has no alternative.
 pub(super) fn with_alternative(subject: &str, word: &str) -> Option<Text> {
     let Alternative { ja, en, .. } = ALTERNATIVES
         .iter()

@@ -719,8 +719,9 @@ pub(crate) enum Config {
     },
 }
 
-/// Takes flags away from a verb that shares a struct with others, but that does not have all of its
-/// flags in kubectl or does not act on them here. Parsing rejects every flag that is hidden.
+/// Hides these flags, separated by spaces, from a verb that shares its struct with other verbs. Use
+/// it for flags that the verb lacks in kubectl, or that are not simulated for it. Parsing rejects
+/// every hidden flag.
 pub(super) fn without(flags: &'static str) -> impl Fn(Arg) -> Arg {
     move |argument| {
         let is_listed = flags

@@ -1,7 +1,8 @@
 //! The connection to a remote process, which `exec`, `run -i` and `ssh` share.
 //!
-//! kubectl cannot block, so each call passes on what is pending and then waits for whatever the
-//! remote process waits for. The shell calls it again, and it goes on from its [`Connection`].
+//! kubectl cannot block, so each call forwards the pending input and output, and then returns the
+//! wait on which the remote process is blocked. The shell later calls kubectl again, and kubectl
+//! resumes from the [`Connection`] that it has remembered.
 
 use super::Kubectl;
 use super::send::deletion;
@@ -20,16 +21,16 @@ pub(crate) struct Connection {
     pub(super) lacks_tty: bool,
     /// The pod to delete afterwards.
     pub(super) removes: Option<Key>,
-    /// The container, if the process is its command.
+    /// The container, if the remote process is that container's main process.
     pub(super) main: Option<Place>,
-    /// Runs the process until it blocks, in place of the runtime.
+    /// If set, this function runs the process until it blocks, instead of the runtime.
     pub(super) run: Option<Runner>,
 }
 
 type Runner = fn(&mut Kubectl<'_, '_>, ProcessId) -> Result;
 
 impl Connection {
-    /// Creates the connection of `ssh`, whose shell `run` runs.
+    /// Creates the connection for `ssh`. `run` is the function that runs the remote shell.
     pub(crate) fn login(run: Runner) -> Connection {
         Connection {
             sends_input: true,
@@ -89,8 +90,9 @@ impl Kubectl<'_, '_> {
         })
     }
 
-    /// Exchanges what is pending with a remote process. Waits for whatever that waits for, or else
-    /// closes the connection and takes its exit code.
+    /// Forwards pending input and output to and from a remote process. If the process is blocked,
+    /// returns its wait as an [`Error::Wait`]. Otherwise closes the connection and takes the
+    /// process's exit code.
     pub(crate) fn communicate(&mut self, connection: Connection) -> Result {
         let state = match connection.process {
             Some(id) => self.exchange(id, &connection)?,

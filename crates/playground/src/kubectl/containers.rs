@@ -19,7 +19,8 @@ use tsunagu_model::cluster::PodId;
 #[derive(Clone, Copy)]
 pub(super) enum ContainerChoice<'a> {
     Named(&'a str),
-    /// The one in the pod's annotation, or else the first, with a message if there are others.
+    /// The container in the pod's `default-container` annotation, or else the first container. In
+    /// the second case, a message is printed if the pod has other containers.
     Default,
     /// The default one, without a message.
     QuietDefault,

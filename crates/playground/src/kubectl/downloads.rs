@@ -1,4 +1,4 @@
-//! `-f URL`, for which a file in the editor stands in. The page never downloads anything.
+//! `-f URL`. The page never downloads anything, so a file in the editor stands in for the URL.
 
 use super::Kubectl;
 use crate::error::{Error, Result};
@@ -21,8 +21,9 @@ pub(super) fn refuse(url: &str) -> Error {
 }
 
 impl Kubectl<'_, '_> {
-    /// Replaces each URL with the path of its file. This may wait for the reader, and the whole
-    /// command then runs again, so it must come before any change.
+    /// Replaces each URL with the path of the file that stands in for it. This may wait for the
+    /// reader to paste the contents, after which the whole command runs again. Call it before
+    /// making any change.
     pub(super) fn replace_urls(&mut self, paths: &[String]) -> Result<Vec<String>> {
         let pasted = self.call.recall();
         if let Some(Pasting { url, path }) = &pasted {

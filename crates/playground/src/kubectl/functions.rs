@@ -51,7 +51,8 @@ pub(crate) struct Formatter<'a> {
 }
 
 impl Formatter<'_> {
-    /// Returns the cell of a column of `kinds.yaml`. A template without braces is one action.
+    /// Renders the template of a column of `kinds.yaml` for an object. A template without `{{` is
+    /// treated as the inside of a single `{{…}}` action.
     pub(crate) fn cell(self, template: &str, object: &Value) -> Result<String> {
         if template.contains("{{") {
             self.render(template, object)

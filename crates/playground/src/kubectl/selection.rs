@@ -45,7 +45,7 @@ impl Kubectl<'_, '_> {
         self.for_each_of(&objects, targets, action)
     }
 
-    /// Does the same with the `objects` that the caller has selected.
+    /// Like [`Self::for_each`], but for `objects` that the caller has already selected.
     pub(super) fn for_each_of(
         &mut self,
         objects: &[Object],
@@ -68,8 +68,8 @@ impl Kubectl<'_, '_> {
         self.select_in(targets, &scope)
     }
 
-    /// Reads the files and the operands of a command. Rejects a type without a name or a selector,
-    /// and a name with one.
+    /// Resolves the files and the operands of a command to the keys and kinds that it asks for.
+    /// Rejects a type that has neither a name nor a selector, and a name combined with a selector.
     pub(super) fn scope(&mut self, targets: &Targets) -> Result<TargetScope> {
         if targets.all && targets.selector.is_some() {
             return Err(Error::client(
@@ -124,12 +124,13 @@ impl Kubectl<'_, '_> {
         Ok(selected)
     }
 
-    /// Returns whether a command that lists the kind of an object would see it.
+    /// Returns whether an object is in a namespace that the command searches, or is cluster-scoped.
     pub(super) fn is_in_namespace(&self, targets: &Targets, key: &Key) -> bool {
         targets.all_namespaces || key.namespace.is_empty() || *key.namespace == *self.namespace()
     }
 
-    /// Returns whether an empty selection needs a message. After an error it has had one.
+    /// Returns whether to report that nothing was selected. That is not done after an error, which
+    /// has its own message, or with `--ignore-not-found`.
     pub(super) fn should_report_none(&self, targets: &Targets) -> bool {
         !self.has_failed() && !targets.ignore_not_found
     }

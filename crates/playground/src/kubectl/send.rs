@@ -76,8 +76,8 @@ impl Kubectl<'_, '_> {
         Ok(self.send(create, key, manifest, sending)?.object)
     }
 
-    /// Decodes a manifest as the API server does unless it is strict: without its unknown fields.
-    /// Fails at a value of a wrong type.
+    /// Decodes a manifest as the API server does without strict field validation: removes its
+    /// unknown fields. Fails if a value has the wrong type.
     pub(super) fn decode(
         &mut self,
         key: &Key,

@@ -1,7 +1,7 @@
 //! What kubectl prints when no API server can answer it.
 //!
 //! Source: kubectl and kube-apiserver 1.34 on a member of etcd that had lost its quorum. Reads and
-//! writes both need one, and every verb but `create` and `run` starts with a read.
+//! writes both need a quorum, and every verb but `create` and `run` starts with a read.
 
 use super::Kubectl;
 use super::args::{DryRun, KubectlCommand, Sending};
@@ -19,7 +19,8 @@ struct ServerFailure {
 }
 
 impl Kubectl<'_, '_> {
-    /// Fails after the real timeout, unless the verb gets what it needs from an API server.
+    /// Checks that an API server can answer this verb. If not, advances the clock by kubectl's real
+    /// timeout, and then fails.
     pub(super) fn reach_server(&mut self, verb: &KubectlCommand) -> Result {
         let node = self.place.node(self.cluster.world());
         let api = self.cluster.domains().api(node);

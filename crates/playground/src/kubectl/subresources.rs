@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use tsunagu_i18n::localized;
 
 impl Kubectl<'_, '_> {
-    /// Returns what the API server has at a subresource of an object, or without a name the object.
+    /// Returns the subresource `name` of an object, or the object itself if `name` is `None`.
     pub(super) fn subresource(&self, object: &Object, name: Option<&str>) -> Result<Object> {
         let has_status = object.spec().is_object() || object.status().is_object();
         match name {
@@ -35,7 +35,8 @@ impl Kubectl<'_, '_> {
         }
     }
 
-    /// Writes the patched form of a [`Kubectl::subresource`]. Its other fields are ignored.
+    /// Writes the patched form of a [`Kubectl::subresource`]. Only the replicas of `scale`, or the
+    /// status of `status`, take effect.
     pub(super) fn patch_subresource(
         &mut self,
         old: &Object,

@@ -14,12 +14,13 @@ pub(crate) const SELECTED_NODE: &str = "/metadata/annotations/volume.kubernetes.
 /// The provisioner that the PV controller is waiting for.
 pub(crate) const PROVISIONER: &str =
     "/metadata/annotations/volume.kubernetes.io~1storage-provisioner";
-/// Its older name, which the PV controller still writes too.
+/// The deprecated beta form of [`PROVISIONER`], which the PV controller still writes too.
 pub(crate) const BETA_PROVISIONER: &str =
     "/metadata/annotations/volume.beta.kubernetes.io~1storage-provisioner";
 /// Says that a PVC has been bound. If it has no PV after that, it is `Lost` and not `Pending`.
 pub(crate) const BIND_COMPLETED: &str = "/metadata/annotations/pv.kubernetes.io~1bind-completed";
-/// Says of a PVC or a PV that the controller has chosen the other one, and not its author.
+/// Says that the PV controller, and not the author of a PVC or a PV, has chosen what it is bound
+/// to.
 pub(crate) const BOUND_BY_CONTROLLER: &str =
     "/metadata/annotations/pv.kubernetes.io~1bound-by-controller";
 

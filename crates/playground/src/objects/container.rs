@@ -56,8 +56,8 @@ pub(crate) fn mount_path(volume_use: &Value) -> &str {
     path.unwrap_or(&volume_use["mountPath"]).text("")
 }
 
-/// Splits an image such as `docker.io/library/postgres:16` into its last name, and its tag or
-/// digest, which may be empty.
+/// Splits an image such as `docker.io/library/postgres:16` into its last path component
+/// (`postgres`), and its tag or digest, which may be empty.
 pub(crate) fn parse_image(image: &str) -> (&str, &str) {
     let name = image.rsplit('/').next().unwrap_or_default();
     name.split_once([':', '@']).unwrap_or((name, ""))

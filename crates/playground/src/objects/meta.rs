@@ -58,7 +58,7 @@ pub(crate) trait ResourceExt: JsonExt {
         self.text(RESOURCE_VERSION).parse().unwrap_or(0)
     }
 
-    /// Returns the number of versions of the spec, if the kind counts them.
+    /// Returns `metadata.generation`, if the kind has one.
     fn generation(&self) -> Option<u64> {
         self.at(GENERATION).as_u64()
     }
@@ -111,7 +111,7 @@ pub(crate) trait ResourceExt: JsonExt {
         self.items(OWNER_REFERENCES)
     }
 
-    /// Returns the one of its owner references that manages it.
+    /// Returns the owner reference that points to its controller.
     fn controller(&self) -> Option<&Value> {
         self.owner_references()
             .iter()
@@ -150,7 +150,8 @@ pub(crate) trait ResourceExt: JsonExt {
         self.condition(condition)["status"] == "True"
     }
 
-    /// Completes a new version of one of its conditions with the time since when it has its status.
+    /// Sets `lastTransitionTime` in a new version of one of its conditions: to `now` if the
+    /// condition's status has changed, and otherwise to the previous time.
     fn with_transition_time(&self, mut condition: Value, now: Millis) -> Value {
         let old = self.condition(condition.text("/type"));
         condition["lastTransitionTime"] = if old["status"] == condition["status"] {

@@ -64,7 +64,7 @@ pub(crate) trait PodExt: ResourceExt {
         matches!(self.phase(), "Succeeded" | "Failed")
     }
 
-    /// Returns since when its `Ready` condition has had its status, whichever that is.
+    /// Returns the `lastTransitionTime` of its `Ready` condition.
     fn readiness_changed_at(&self) -> Millis {
         let condition = self.condition("Ready");
         condition.time("/lastTransitionTime")

@@ -22,7 +22,7 @@ pub(crate) trait ServiceExt: ResourceExt {
         self.text("/spec/type")
     }
 
-    /// Returns its address, `None` as a text if it is headless, or `""` if it has none.
+    /// Returns its cluster IP, the string `"None"` if it is headless, or `""` if it has no address.
     fn cluster_ip(&self) -> &str {
         self.text(CLUSTER_IP)
     }
@@ -47,7 +47,8 @@ pub(crate) trait ServiceExt: ResourceExt {
         labels.is_some_and(|labels| !labels.is_empty())
     }
 
-    /// Returns whether its load balancer has to ask each node whether it has a pod.
+    /// Returns whether it needs a `healthCheckNodePort`, at which its load balancer asks each node
+    /// whether it has a pod.
     fn needs_health_port(&self) -> bool {
         self.service_type() == "LoadBalancer" && self.at(TRAFFIC_POLICY) == "Local"
     }

@@ -12,17 +12,18 @@ pub(crate) const SNAPSHOT_UID: &str = "/spec/volumeSnapshotRef/uid";
 
 /// Reads a VolumeSnapshot or a VolumeSnapshotContent.
 pub(crate) trait SnapshotExt: ResourceExt {
-    /// Returns the content of a snapshot, once it is bound.
+    /// Returns the name of a snapshot's VolumeSnapshotContent, once it is bound.
     fn content_name(&self) -> Option<&str> {
         self.at("/status/boundVolumeSnapshotContentName").as_str()
     }
 
-    /// Returns the name by which the driver knows a content, or `""` until that is ready.
+    /// Returns the driver's handle for a VolumeSnapshotContent, or `""` until the content is ready.
     fn snapshot_handle(&self) -> &str {
         self.text("/status/snapshotHandle")
     }
 
-    /// Returns whether a content goes with its snapshot, and its data with the content.
+    /// Returns whether a VolumeSnapshotContent has the `deletionPolicy` `Delete`: it is deleted
+    /// with its snapshot, and its data is deleted with it.
     fn is_deleted_with_snapshot(&self) -> bool {
         self.text("/spec/deletionPolicy") == "Delete"
     }

@@ -9,7 +9,8 @@ use tsunagu_manifests::IntOrPercent;
 use tsunagu_model::cluster::Quantity;
 use tsunagu_model::time::Millis;
 
-/// A manifest can have a number of seconds that would overflow as milliseconds. It counts as this.
+/// The longest duration, in seconds. A larger value in a manifest is clamped to this, because it
+/// could overflow as milliseconds.
 pub(crate) const MAX_SECONDS: u64 = u32::MAX as u64;
 
 /// Converts a number of seconds from a manifest.

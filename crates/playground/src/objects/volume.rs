@@ -74,12 +74,12 @@ pub(crate) trait VolumeExt: ResourceExt {
         self.at("/spec/nodeAffinity")
     }
 
-    /// Returns the driver that it names itself. [`csi_source`] also knows in-tree disks.
+    /// Returns `spec.csi.driver`. To include migrated in-tree disks, use [`csi_source`].
     fn csi_driver(&self) -> Option<&str> {
         self.at(CSI_DRIVER).as_str()
     }
 
-    /// Returns `None` for a PV that was made by hand.
+    /// Returns the name of its provisioner, or `None` for a PV that was created manually.
     fn provisioned_by(&self) -> Option<&str> {
         self.annotation(PROVISIONED_BY)
     }

@@ -11,7 +11,8 @@ pub(crate) const TEMPLATE: &str = "/spec/template";
 pub(crate) const PAUSED: &str = "/spec/paused";
 pub(crate) const MIN_READY_SECONDS: &str = "/spec/minReadySeconds";
 
-/// The number of active pods that it has. The next three count some of those.
+/// The number of a workload's active pods. [`READY`], [`AVAILABLE`] and [`UPDATED`] count subsets
+/// of those pods.
 pub(crate) const EXISTING: &str = "/status/replicas";
 pub(crate) const READY: &str = "/status/readyReplicas";
 pub(crate) const AVAILABLE: &str = "/status/availableReplicas";
@@ -80,7 +81,8 @@ pub(crate) trait WorkloadExt: ResourceExt {
         self.text("/spec/updateStrategy/type")
     }
 
-    /// Returns the settings of that strategy, or null.
+    /// Returns the settings of the `RollingUpdate` strategy of a StatefulSet or a DaemonSet, or
+    /// null.
     fn rolling_update(&self) -> &Value {
         self.at("/spec/updateStrategy/rollingUpdate")
     }

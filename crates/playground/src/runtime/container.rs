@@ -32,11 +32,11 @@ pub(crate) const KILLED: u8 = 137;
 /// The exit code of a container whose machine went down.
 pub(super) const LOST: u8 = 255;
 
-/// One entry in the spec of a pod, through all of its restarts.
+/// The state of one container of a pod, across all of its restarts.
 #[derive(Clone, Default)]
 pub(crate) struct Container {
     pub(super) state: State,
-    /// The end of the run before the current one, or before the current wait.
+    /// How the previous run ended, if the container is now running again or waiting to restart.
     pub(super) last_exit: Option<Exit>,
     pub(super) restarts: u32,
     /// The failures in a row, which set the delay of the next restart.
@@ -45,7 +45,7 @@ pub(crate) struct Container {
     pub(super) previous_log: Option<Log>,
 
     // What it was last started with.
-    /// What its `containerID` follows from. No two runs have the same.
+    /// The seed from which its `containerID` is generated. Each run has a different seed.
     pub(super) seed: u64,
     /// Why the runtime could not start it.
     pub(super) start_error: Option<String>,
@@ -55,10 +55,10 @@ pub(crate) struct Container {
     /// Empty until its first start.
     pub(super) command: Vec<String>,
     pub(super) environment: Environment,
-    /// Its own file system before it ran, which tells what it has written since.
+    /// Its root file system before it ran, for finding out which files it has written since.
     pub(super) initial_disk: Option<Disk>,
-    /// Its root first, and without the mounts that propagate from its node. There are none if its
-    /// last start failed, or if its node has lost power since.
+    /// Its mounts, starting with the root, but without those that propagate from its node. The list
+    /// is empty if its last start failed, or if its node has lost power since.
     pub(super) mounts: Vec<Mount>,
     /// The volumes through which mounts propagate.
     pub(super) bindings: Vec<Binding>,
@@ -69,7 +69,7 @@ pub(crate) struct Container {
     /// The database that is running.
     pub(super) server: Option<Rc<Server>>,
     pub(super) probes: Probes,
-    /// What its server and its probes last saw of it.
+    /// The container's state when its database and its probes were last told of a change.
     pub(super) observation: Option<Rc<Observation>>,
     /// When it is killed, if it has been asked to stop for a restart.
     pub(super) kill_at: Option<Millis>,
@@ -155,8 +155,8 @@ impl Container {
         }
     }
 
-    /// Returns its `ContainerStatus`, with null for a missing field. `pending_reason` is why it
-    /// waits until it first runs.
+    /// Returns its `ContainerStatus`, with null for a missing field. `pending_reason` is the
+    /// waiting reason to show before its first start.
     pub(super) fn status(&self, spec: &Value, is_init: bool, pending_reason: &str) -> Value {
         let is_ready = if is_init && !spec.is_sidecar() {
             self.has_succeeded()

@@ -21,7 +21,7 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_model::time::Millis;
 
-/// What a failure domain can lose. For a link, both are the same.
+/// What a failure domain can lose. For a link, losing either has the same effect.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Supply {
     /// Without it, its machines stop.
@@ -91,8 +91,8 @@ impl FailureDomains {
         self.etcd.as_deref()
     }
 
-    /// Returns the zone on whose network the workstation is, if the control plane is in the zones.
-    /// It has its own power.
+    /// Returns the zone whose network the workstation is on, or `None` if the control plane is
+    /// managed elsewhere. The workstation does not depend on that zone's power.
     #[must_use]
     pub fn workstation_zone(&self) -> Option<&str> {
         self.etcd().map(|_| &*self.placement.nodes[0].zone)
@@ -149,8 +149,8 @@ impl FailureDomains {
 
 /// Failures and repairs.
 impl FailureDomains {
-    /// Fails or repairs a domain, at the time at which the store has this revision. An unknown name
-    /// changes nothing.
+    /// Cuts or restores one supply of a domain. `revision` is the store's current revision, at
+    /// which any etcd member that is cut off stays. An unknown name changes nothing.
     pub(crate) fn set(&mut self, name: &str, supply: Supply, is_up: bool, revision: u64) {
         let Some(domain) = self.id(name, supply).map(Domains::singleton) else {
             return;
@@ -175,7 +175,8 @@ impl FailureDomains {
         }
     }
 
-    /// Returns whether a domain has its own supply, whatever has happened to those around it.
+    /// Returns whether a domain's own supply is intact, ignoring failures of the domains that
+    /// contain it.
     #[must_use]
     pub fn has(&self, name: &str, supply: Supply) -> bool {
         self.failed.is_empty()
@@ -184,7 +185,8 @@ impl FailureDomains {
                 .is_none_or(|id| !self.failed.contains(id))
     }
 
-    /// Returns why a domain lacks a supply: its own name, or that of a domain around it.
+    /// Returns the failed domain that deprives `name` of a supply: either `name` itself, or a
+    /// domain that contains it.
     #[must_use]
     pub fn failure(&self, name: &str, supply: Supply) -> Option<&str> {
         // Usually nothing has failed, and the search below can be saved.
@@ -208,7 +210,7 @@ impl FailureDomains {
             .find(|failed| *failed == name || is_around(failed))
     }
 
-    /// Returns a domain without which a node is off.
+    /// Returns a domain whose power failure keeps a node off, if there is one.
     pub(crate) fn power_failure(&self, node: NodeId) -> Option<&str> {
         self.failure(&self.placement.nodes[node.index()].name, Supply::Power)
     }
@@ -277,8 +279,9 @@ impl FailureDomains {
 
 /// The control plane.
 impl FailureDomains {
-    /// Returns what a node, or for `None` the workstation, gets from a load balancer of its own
-    /// that prefers the API servers that are ready.
+    /// Returns the state of the API as seen from a node, or from the workstation if `from` is
+    /// `None`. Each client acts as if it had its own load balancer, which prefers the API servers
+    /// that are ready.
     pub(crate) fn api(&self, from: Option<NodeId>) -> ApiState {
         let mut reached = self
             .members()
@@ -324,7 +327,7 @@ impl FailureDomains {
         self.etcd().is_some_and(|etcd| etcd.endpoint(member).writes)
     }
 
-    /// Returns the last revision that a member has, if the store has `latest`.
+    /// Returns the last revision that an etcd member has. `latest` is the store's current revision.
     pub(super) fn revision(&self, member: MemberId, latest: u64) -> u64 {
         match self.revisions.get(member.index()) {
             Some(last) if !self.is_serving(member) => *last,

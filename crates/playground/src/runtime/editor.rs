@@ -22,7 +22,7 @@ pub(crate) fn saves(line: &str) -> bool {
 pub(crate) struct EditedFile {
     /// Its name in the editor: relative to the reader's home directory, or else `HOST:PATH`.
     pub(crate) name: String,
-    /// The place among whose mounts `path` is looked up.
+    /// The place whose mount table is used to resolve `path`.
     pub(crate) place: Place,
     pub(crate) path: String,
     /// The environment of the program, whose user writes the file.
@@ -30,8 +30,9 @@ pub(crate) struct EditedFile {
 }
 
 impl Runtime {
-    /// Opens the file at an absolute path in the editor, and fails with the wait for the reader's
-    /// next line. Succeeds when it is called again after a line that closes the editor.
+    /// Opens the file at an absolute path in the editor, and returns [`Wait::Input`] as an error,
+    /// to wait for the reader's next line. Returns `Ok` when it is called again after a line that
+    /// closes the editor.
     pub(crate) fn edit(
         &mut self,
         world: &World,

@@ -18,7 +18,8 @@ use tsunagu_shell::{Call, Disks, Environment, Files, Mount, Result, Stop, System
 /// The programs and utilities whose result can change although their container has not.
 const VOLATILE_PROGRAMS: [&str; 4] = ["date", "etcdctl", "find", "nsenter"];
 
-/// A place, as the shell sees it. It lasts while one process runs, or for one request of a probe.
+/// The shell's interface to a [`Place`]. It exists only while one process runs, or for one request
+/// of a probe.
 pub(crate) struct Host<'a> {
     pub(super) runtime: &'a mut Runtime,
     pub(super) store: &'a Store,
@@ -26,8 +27,8 @@ pub(crate) struct Host<'a> {
     pub(super) place: Place,
     /// Whether the terminal is connected to the process.
     pub(super) has_client: bool,
-    /// Whether a program has looked at the clock, or beyond its own container. A probe that has not
-    /// can rest until its container changes.
+    /// Whether a program has read the clock, or anything outside its own container. A probe that
+    /// has done neither can be suspended until its container changes.
     pub(super) is_volatile: bool,
     /// The result of [`Runtime::mounts`], which every access to a file needs.
     mounts: Vec<Mount>,
@@ -54,7 +55,7 @@ impl<'a> Host<'a> {
         }
     }
 
-    /// Returns `None` on a node and on the workstation.
+    /// Returns its container, or `None` on a node and on the workstation.
     pub(super) fn container(&self) -> Option<&Container> {
         self.runtime.container(self.place)
     }
@@ -73,7 +74,8 @@ impl<'a> Host<'a> {
         Files::new(self.storage(environment), environment, now)
     }
 
-    /// Must follow a change of a mount table, or the running process would not see that.
+    /// Refreshes the cached mounts. Call this after changing a mount table, so that the running
+    /// process sees the change.
     pub(super) fn reload_mounts(&mut self) {
         self.mounts = self.runtime.mounts(self.world, self.place);
         self.node_mounts = None;

@@ -16,15 +16,18 @@ static IMAGES: LazyLock<Vec<Image>> = LazyLock::new(|| built_in(include_str!("im
 #[derive(Clone, Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct Image {
-    /// It matches by a part of its reference, or else by one of its last names.
+    /// If set, the entry matches any image reference that contains this text. Otherwise it matches
+    /// an image whose last path component is in `names`.
     vendor: Option<String>,
     names: Vec<String>,
-    /// The server that it has. Only the official image matches, and only `before` a major version.
+    /// The database server in the image. If set, the entry matches only the official image, and
+    /// only major versions below `before`, if that is set.
     database: Option<Product>,
     before: Option<u32>,
     #[serde(skip)]
     pub(super) release: Option<Release>,
-    /// Its distribution, unless it may have programs of its own. A tag can choose Alpine.
+    /// Its base distribution, or `None` if it may have programs of its own. A tag that contains
+    /// `alpine` changes the base to Alpine.
     pub(super) base: Option<Base>,
     /// The simulated programs that it adds to its base, if it is official and they are known.
     programs: Option<Vec<String>>,
@@ -139,12 +142,13 @@ fn is_official(reference: &str) -> bool {
     matches!(publisher, None | Some("library" | "docker.io"))
 }
 
-/// Returns whether an image has the stand-in of a database.
+/// Returns whether an image contains one of the simulated database servers.
 pub(crate) fn is_database(reference: &str) -> bool {
     Image::new(reference).release.is_some()
 }
 
-/// Returns whether an image is sure to exist. Any tag but the default may be a mistake.
+/// Returns whether an image is known to exist in a real registry: it is a known official image with
+/// the default tag. Any other tag may be a mistake.
 pub(crate) fn surely_exists(reference: &str) -> bool {
     let name = reference.trim_end_matches(":latest");
     !name.contains(['/', ':', '@']) && Image::new(name).programs.is_some()

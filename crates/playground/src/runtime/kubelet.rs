@@ -1,8 +1,9 @@
 //! The kubelet's pod workers, which keep the containers of each pod as its spec wants them.
 //!
-//! The model decides when a pod's volumes are ready, and when the pod starts and stops. The files
-//! are mounted here only while its `process_running` holds, which begins after the model's own mount
-//! and ends before its unmount. Each [sync](Runtime::sync_pod) goes through the real steps:
+//! The model decides when a pod's volumes are ready, and when the pod starts and stops. The runtime
+//! keeps the volumes mounted only while the pod's `process_running` is true in the model, which is
+//! from after the model's own mount until before its unmount. Each [sync](Runtime::sync_pod) goes
+//! through the real steps:
 //!
 //! | Step | Module |
 //! |---|---|
@@ -11,6 +12,10 @@
 //! | Start, restart and stop each container | [`containers`], [`start`], [`stop`], [`hooks`] |
 //! | Run the probes that are due | [`probes`] |
 //! | Report the status | [`status`] |
+//!
+//! To keep a large cluster fast, a sync computes the status of a pod only if the status can have
+//! changed. This must never change a result: `cluster/tests.rs` runs random commands on clusters
+//! with and without this shortcut.
 //!
 //! Source: Kubernetes v1.34 `SyncPod` in `pkg/kubelet/kubelet.go`, and `pkg/kubelet/kuberuntime`.
 //!
@@ -45,8 +50,8 @@ use std::rc::Rc;
 use tsunagu_model::cluster::{Command, Node, Pod, PodId, World};
 use tsunagu_model::time::Millis;
 
-/// What a kubelet and its container runtime keep of a pod. Here, a pod has one before it has a
-/// node, so that the same code reports its status from the start.
+/// The state that a kubelet and its container runtime keep for a pod. Here, a pod gets a sandbox
+/// even before it is scheduled, so that the same code reports its status from the start.
 #[derive(Clone)]
 pub(super) struct PodSandbox {
     /// The last version that the kubelet has seen. The pod can outlive its object.
@@ -82,7 +87,8 @@ impl PodSandbox {
         }
     }
 
-    /// Returns its timer, or the next probe of a container that started at or after `start`.
+    /// Returns when the pod next needs a sync: when its timer ends, or earlier if a probe is due.
+    /// Only the probes of containers that started at or after `start` count.
     pub(super) fn next_wakeup(&self, start: Millis) -> Option<Millis> {
         let is_recent = |container: &&Container| match container.state {
             State::Running { since, .. } => since >= start,
@@ -110,13 +116,15 @@ impl PodSandbox {
 
 /// The queue of the pod workers.
 impl Runtime {
-    /// Asks for a pod to be synced before the clock goes on, for the sake of its containers.
+    /// Queues a pod for a sync before the clock advances, so that the kubelet acts on its
+    /// containers.
     pub(super) fn mark_dirty(&mut self, pod: PodId) {
         self.dirty.insert(pod);
     }
 
-    /// Does that after a change in the model, which the status of the pod may have to show. Each
-    /// attempt to schedule a pod changes it there, so its `Unschedulable` message stays current.
+    /// Queues a pod for a sync after it has changed in the model, and makes that sync recompute its
+    /// status. Each scheduling attempt changes the pod in the model, so its `Unschedulable` message
+    /// stays current.
     pub(crate) fn mark_changed(&mut self, pod: PodId) {
         self.reported.remove(&pod);
         self.mark_dirty(pod);
@@ -156,8 +164,9 @@ impl Runtime {
         std::mem::take(&mut self.dirty).into_iter()
     }
 
-    /// Brings the containers of a pod up to date with the model, and returns what the model has to
-    /// learn. `object` is `None` if the pod has been removed from the API.
+    /// Brings the containers of a pod up to date with the model, and returns the commands that
+    /// report the results to the model. `object` is `None` if the pod has been removed from the
+    /// API.
     pub(crate) fn sync_pod(
         &mut self,
         store: &mut Store,
@@ -194,8 +203,8 @@ impl Runtime {
     }
 }
 
-/// One look of a kubelet at a pod. A container is named by its `index` in the sandbox, and `spec`
-/// is its entry in the pod.
+/// One sync of a pod by its kubelet. In the methods, `index` is a container's position in the
+/// sandbox, and `spec` is that container's entry in the pod's spec.
 struct PodSync<'a> {
     runtime: &'a mut Runtime,
     store: &'a mut Store,

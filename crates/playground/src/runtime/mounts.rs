@@ -54,8 +54,8 @@ impl Binding {
 
 /// The tables.
 impl Runtime {
-    /// Returns the mounts of a place, in the order in which they were made. Those of a detached disk
-    /// lead nowhere.
+    /// Returns the mounts of a place, in the order in which they were made. A mount of a detached
+    /// disk has an empty disk name, so its files cannot be reached.
     pub(crate) fn mounts(&self, world: &World, place: Place) -> Vec<Mount> {
         let node = place.node(world);
         let mut mounts = match (place, self.container(place)) {
@@ -100,8 +100,9 @@ impl Runtime {
         self.last_mount
     }
 
-    /// Returns the copies of a user's mounts that a new container gets in a binding without
-    /// propagation. They stay after the node has unmounted the originals.
+    /// Returns copies of the mounts that users have made on the node below `binding`, for a new
+    /// container that mounts it without propagation. The copies stay after the node has unmounted
+    /// the originals.
     pub(super) fn private_copies(&mut self, node: Option<NodeId>, binding: &Binding) -> Vec<Mount> {
         if !binding.template.shares_empty_dir() {
             return Vec::new();
@@ -186,7 +187,8 @@ impl Runtime {
     }
 }
 
-/// Returns the settings of a pod for one of its volumes, and for a `volumeMount` of that or null.
+/// Returns the `sandbox` simulator's settings for one volume of a pod. `volume_mount` is a
+/// `volumeMount` of that volume, or null.
 pub(super) fn template(pod: &Object, volume: &str, volume_mount: &Value) -> Template {
     let runtime = match pod.spec().runtime_class_name() {
         None | Some("") => sandbox::Runtime::Runc,

@@ -28,7 +28,7 @@ pub(crate) struct Process {
     pub(crate) is_attached: bool,
     /// Whether that client is the kubelet, and not the terminal.
     is_probe: bool,
-    /// Whether it has looked at the clock, or beyond its own container.
+    /// Whether it has read the clock, or anything outside its own container.
     pub(super) is_volatile: bool,
     started_at: Millis,
 }
@@ -90,7 +90,8 @@ impl Runtime {
         self.processes.get_mut(&id).map(Rc::make_mut)
     }
 
-    /// Takes a process out, for good or so that it can run on a system that has the whole cluster.
+    /// Removes a process from the table and returns it. The caller either drops it, or runs it with
+    /// access to the whole cluster and then calls [`Runtime::return_process`].
     pub(crate) fn take_process(&mut self, id: ProcessId) -> Option<Process> {
         self.processes.remove(&id).map(Rc::unwrap_or_clone)
     }
@@ -100,7 +101,8 @@ impl Runtime {
         self.processes.insert(id, Rc::new(process));
     }
 
-    /// Ends the connection to a process. Only its background jobs, or a container's command, go on.
+    /// Ends the connection to a process. The process is removed, unless it has background jobs or
+    /// is a container's main process.
     pub(crate) fn detach(&mut self, id: ProcessId) {
         let place = self.process(id).map(|process| process.place);
         let is_main = place.is_some_and(|place| self.is_main_process(place, id));
@@ -116,7 +118,8 @@ impl Runtime {
         self.processes.retain(|_, process| process.place != place);
     }
 
-    /// Returns what the command of a container has met that is not simulated.
+    /// Returns why the main process of a container is idle, if it has run into something that is
+    /// not simulated.
     pub(super) fn idle_reason(&self, container: &Container) -> Option<&Abort> {
         self.process(container.process()?)?.group.abort()
     }

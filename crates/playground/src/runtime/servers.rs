@@ -1,7 +1,8 @@
 //! The servers in containers, as the kubelet and their clients act on them.
 //!
-//! A database is no process of the shell. It is a [`Server`] in its container, and the process that
-//! has started it waits until it stops. Of nginx, a container only records that it listens.
+//! A database does not run as a shell process. It is a [`Server`] stored in its container, and the
+//! process that started it waits until it stops. For nginx, a container records only that it is
+//! listening.
 
 use super::{Place, Runtime};
 use std::rc::Rc;
@@ -16,8 +17,9 @@ impl Runtime {
             .filter_map(|(place, container)| Some((place, container.server.as_ref()?)))
     }
 
-    /// Runs an action on the database of a container and on the files as that sees them, and adds
-    /// what it logs to the log of the container. Returns `None` if there is no database.
+    /// Runs an action on the database of a container, with the files as the database's user sees
+    /// them. Appends the database's log output to the container's log. Returns `None` if there is
+    /// no database.
     pub(super) fn with_server<T>(
         &mut self,
         world: &World,
@@ -36,8 +38,8 @@ impl Runtime {
         Some(result)
     }
 
-    /// Signals a container whose pod stays, as a failed probe or `kill 1` does. A server exits, and a
-    /// shell only if it has a `trap`.
+    /// Sends the stop signal to a container whose pod is not being deleted, as a failed probe or
+    /// `kill 1` does. A server exits, but a shell reacts only if it has a `trap`.
     pub(super) fn terminate(&mut self, world: &World, place: Place) {
         self.with_server(world, place, Server::terminate);
 

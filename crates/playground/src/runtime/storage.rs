@@ -47,7 +47,8 @@ struct Replica {
 }
 
 impl Source {
-    /// Reads the spec of a PV, or a volume of a pod. Any other kind reads as a host path.
+    /// Returns the source in the spec of a PV, or in a volume of a pod. Anything that is neither
+    /// CSI nor NFS is treated as a host path.
     pub(crate) fn of(spec: &Value) -> Source {
         if let Some(csi) = csi_source(spec) {
             Source::of_csi(&csi)
@@ -93,7 +94,8 @@ impl Runtime {
         self.sources.get(&volume)
     }
 
-    /// Returns the PVs that stand for a disk, or once did. One that is imported again has several.
+    /// Returns the PVs that refer to a disk, or once did. A disk that is imported again has
+    /// several.
     pub(crate) fn volumes_on(&self, disk: &str) -> impl Iterator<Item = VolumeId> {
         self.volumes_by_disk
             .get(disk)
@@ -107,8 +109,8 @@ impl Runtime {
         self.disks.get(self.source(id)?.disk()?)
     }
 
-    /// Returns the root directory of a PV, or what that last was. Of the directories of a host
-    /// path, it is the first that has files.
+    /// Returns the root directory of a PV, or its last contents if it has been destroyed. A host
+    /// path has a directory on each node; this returns the first of them that has files.
     pub(crate) fn contents(&self, world: &World, id: VolumeId) -> Option<&Inode> {
         if let Some(last) = self.destroyed.get(&id) {
             return last.as_ref();
@@ -205,8 +207,8 @@ impl Runtime {
 
 /// The life of a PV.
 impl Runtime {
-    /// Registers a PV, unless it is known. If it has a disk of its own that does not exist yet, that
-    /// starts with `contents`, or else formatted.
+    /// Registers a PV, unless it is already registered. If the PV has its own disk and that disk
+    /// does not exist yet, creates the disk with `contents`, or else freshly formatted.
     pub(crate) fn add_volume(
         &mut self,
         world: &World,
@@ -341,7 +343,8 @@ impl Runtime {
 /// NFS servers. One that has the volumes of a CSI driver exports those, a node its directories,
 /// and any other every path.
 impl Runtime {
-    /// Returns whether a server is a node, or a PV or a pod has named it.
+    /// Returns whether an NFS server exists: it is Filestore or a node, or a PV or a pod has named
+    /// it.
     pub(super) fn has_server(&self, world: &World, server: &str) -> bool {
         let prefix = format!("{server}:");
         let is_export =

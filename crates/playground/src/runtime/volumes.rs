@@ -36,9 +36,9 @@ const MEMORY_BYTES: u64 = 16 << 30;
 /// A volume of a pod, ready for its containers.
 #[derive(Clone)]
 pub(super) struct MountedVolume {
-    /// Where its files are. The target means nothing.
+    /// Where its files are. The mount's `target` is not used.
     pub(super) mount: Mount,
-    /// Where the node has it.
+    /// Its path on the node.
     path: String,
     pub(super) backing: Backing,
 }
@@ -50,7 +50,7 @@ pub(super) enum Backing {
     NodeDisk { size_limit: Option<Quantity> },
     /// Its files come from the API, and have to be refreshed when their `digest` changes.
     Projection { digest: u64 },
-    /// Nothing.
+    /// It needs no further work.
     Other,
 }
 

@@ -1,7 +1,8 @@
-//! Turns a session into the setup of a new challenge, or into the solution of its own.
+//! Turns a session into the setup of a new challenge, or into the solution of the current
+//! challenge.
 //!
-//! Both are first tried without the commands that only read. Whether a command mattered is a guess,
-//! so the result is run, and all commands are kept if it differs.
+//! Both are first generated without the read-only commands. Whether a command mattered is a guess,
+//! so the shortened script is run, and all commands are kept if its outcome differs.
 
 use super::proposal::Goal;
 use super::{Entry, Session};

@@ -1,7 +1,7 @@
 //! Turns a session into the text of a link or of saved work, and back.
 //!
 //! The text is the [packed](packing) JSON `[[[START, INPUT], …], END, POSITION]`, with times in
-//! milliseconds. It has no results, so a replay must arrive at the same ones.
+//! milliseconds. It contains no results, so a replay must reproduce them exactly.
 
 use super::Session;
 use crate::{Input, packing};
@@ -21,9 +21,9 @@ impl Session {
         packing::pack(&json!([inputs, session.end, session.position]).to_string())
     }
 
-    /// Replays the result of [`Session::encode`] on a new session, for as long as `proceeds`, which
-    /// gets the number of each input, from 1. Returns `None` if the code is damaged or exceeds the
-    /// [`limits`](crate::limits).
+    /// Replays the result of [`Session::encode`] on a new session. `proceeds` is called before each
+    /// input with its number, from 1, and the replay stops if it returns `false`. Returns `None` if
+    /// the code is damaged or exceeds the [`limits`](crate::limits).
     pub fn replay(mut self, code: &str, proceeds: impl Fn(usize) -> bool) -> Option<Session> {
         let (inputs, end, position): (Vec<(Millis, Input)>, Millis, usize) =
             serde_json::from_str(&packing::unpack(code)?).ok()?;

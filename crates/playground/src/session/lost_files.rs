@@ -6,8 +6,8 @@ use crate::{PodFile, Terminal, limits};
 use std::collections::BTreeSet;
 
 impl Session {
-    /// Returns the files of pods that are gone without a copy: since the last change or, while the
-    /// data of the challenge is lost, since the start.
+    /// Returns the files that pods had outside PVs and that have disappeared without a copy. This
+    /// looks back to the last change or, while the data of the challenge is lost, to the start.
     #[must_use]
     pub fn lost_files(&self) -> Vec<PodFile<'_>> {
         let now = &self.terminal.cluster;

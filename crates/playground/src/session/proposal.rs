@@ -54,8 +54,9 @@ struct ReadableFile {
 }
 
 impl Goal {
-    /// Proposes that of a challenge that starts with this cluster. The session says which workloads
-    /// it had, and where their pods had their files, before it broke.
+    /// Proposes the goal of a challenge that starts with the cluster `start`. The session's history
+    /// shows which workloads the cluster had before it broke, and where their pods kept their
+    /// files.
     pub(super) fn propose(session: &Session, start: &Cluster) -> Goal {
         let lang = session.terminal.lang();
         let earlier = session.entries().iter().map(|entry| &entry.before.cluster);

@@ -1,8 +1,8 @@
 //! Undo and redo.
 //!
-//! A reader who has gone back may look around without losing the way forward. The session as it was
-//! after the rewind is kept aside until an input changes something, and the next undo or redo
-//! starts from there.
+//! After an undo, the reader can run read-only commands and still redo. The session as it was after
+//! the rewind is kept aside until an input changes something, and the next undo or redo starts from
+//! that session.
 
 use super::{Entry, Session};
 use crate::{Input, Status, Terminal};
@@ -25,8 +25,8 @@ impl Session {
         self.terminal = Rc::new(terminal);
     }
 
-    /// Goes back to just before the last command, and the files that were saved for it. Commands
-    /// that have only read since a rewind count as one.
+    /// Undoes the last command, together with the files that were saved for it. All read-only
+    /// commands since a rewind are undone as one.
     pub fn undo(&mut self) {
         if self.is_rewound() {
             self.return_to_rewound();
@@ -59,24 +59,26 @@ impl Session {
         self.rewound = None;
     }
 
-    /// Returns whether the inputs since a rewind have only read, so that the later ones are kept.
+    /// Returns whether there have been inputs since a rewind and all were read-only, so that the
+    /// undone entries can still be redone.
     pub(crate) fn is_rewound(&self) -> bool {
         self.rewound.is_some()
     }
 
-    /// Returns the number of entries up to the current moment, without those that have only read
+    /// Returns the number of entries up to the current moment, not counting the read-only inputs
     /// since a rewind.
     pub(crate) fn depth(&self) -> usize {
         self.without_reads().entries().len()
     }
 
-    /// Returns the session without the inputs that have only read since a rewind.
+    /// Returns the session without the read-only inputs since a rewind.
     pub(super) fn without_reads(&self) -> &Session {
         self.rewound.as_deref().unwrap_or(self)
     }
 
-    /// Returns the session to keep aside if the next input, for which these files are saved, only
-    /// reads. Returns `None` if there is nothing to redo.
+    /// Returns the session to keep aside for redo, in case the next input turns out to be
+    /// read-only. `files` are the files to be saved before that input. Returns `None` if there is
+    /// nothing to redo.
     pub(super) fn rewind_to_keep(&self, files: &[(String, String)]) -> Option<Rc<Session>> {
         // The draft of a file that a program is waiting for ends with that program, so the entry
         // that saves it must not be dropped.

@@ -1,13 +1,13 @@
-//! Finds the Secrets in what is about to be shared: by their objects, and by the text of inputs,
-//! which also has those that were never created.
+//! Detects Secrets in a session or a challenge that is about to be shared. It looks at the Secret
+//! objects, and also at the text of the inputs, which can contain Secrets that were never created.
 
 use super::{Entry, Session};
 use crate::store::{Kind, Object};
 use crate::{Input, Terminal};
 
 impl Session {
-    /// Returns whether the challenge has a Secret. `source` is its file. That is not enough to
-    /// search, because YAML may have folded or escaped a command.
+    /// Returns whether the challenge has a Secret. `source` is its YAML file. The parsed commands
+    /// are searched as well as `source`, because YAML may have folded or escaped a command.
     #[must_use]
     pub fn challenge_has_secret(&self, source: &str) -> bool {
         let inputs = self.challenge.inputs().chain([Input::Run(source.into())]);

@@ -16,8 +16,8 @@ impl Session {
         next.is_some_and(|next| next <= self.now() + LONG_WAIT) && !self.is_full()
     }
 
-    /// Returns how long to sleep until the next change of a node, pod or volume, and the steps
-    /// that closely follow it. That is ten minutes if the controllers only keep retrying.
+    /// Returns how long to sleep to get past the next change of a node, pod or volume, and past the
+    /// steps that closely follow it. Returns ten minutes if the controllers only keep retrying.
     #[must_use]
     pub fn time_to_next_change(&self) -> Millis {
         let mut cluster = self.terminal.cluster.clone();

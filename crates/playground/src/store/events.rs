@@ -95,7 +95,7 @@ impl Store {
         self.create(&key, event);
     }
 
-    /// Records an event about a lasting state, unless the store still has it.
+    /// Records an event about a lasting state, unless the store still has the same event.
     pub(crate) fn record_once(&mut self, about: &Key, notice: Notice<'_>) {
         if let Some(object) = self.get(about)
             && self.get(&notice.key(about, object.uid())).is_none()

@@ -114,8 +114,9 @@ impl Kind {
         KINDS.get_key_value(name).map(|(name, _)| Kind(name))
     }
 
-    /// Parses a name such as `deploy`, `Deployment` or `deployments.apps`. Any other kind of a real
-    /// cluster is not simulated, and the rest are kubectl's error, with a suggestion.
+    /// Parses a name such as `deploy`, `Deployment` or `deployments.apps`. A kind that only a real
+    /// cluster has is refused as not simulated. Any other name fails with kubectl's error and a
+    /// suggestion.
     pub(crate) fn parse(text: &str) -> Result<Kind> {
         let lowercase = text.to_lowercase();
         let (name, group) = lowercase.split_once('.').unwrap_or((&lowercase, ""));

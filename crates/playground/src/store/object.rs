@@ -9,7 +9,8 @@ use std::rc::Rc;
 use tsunagu_model::names::Name;
 
 /// One version of an object, which is cheap to clone. It dereferences to its manifest, so it has
-/// the accessors of [`crate::objects`]. Those here need its key, or are cached.
+/// the accessors of [`crate::objects`]. The accessors in this module either need the key or are
+/// cached.
 #[derive(Clone)]
 pub(crate) struct Object {
     pub(crate) key: Key,
@@ -80,7 +81,8 @@ impl Object {
         })
     }
 
-    /// Returns the PVCs of a pod for which a condition holds in each volume that names them.
+    /// Returns the names of the pod's PVCs for which every volume that refers to the PVC satisfies
+    /// `condition`.
     pub(crate) fn claims_where(&self, condition: impl Fn(&Value) -> bool) -> Vec<Name> {
         let holds = |claim: &Key| {
             let mut volumes = self.claims().filter(|(_, other)| other == claim);
@@ -102,7 +104,7 @@ impl Object {
             .any(|reference| reference["uid"] == uid)
     }
 
-    /// Returns whether its controller has this kind. That of a static pod is its Node.
+    /// Returns whether its controller has this kind. The controller of a static pod is its Node.
     pub(crate) fn is_controlled_by(&self, kind: Kind) -> bool {
         self.controller()
             .is_some_and(|reference| reference["kind"] == kind.name())

@@ -31,7 +31,8 @@ pub(crate) fn strategic(live: &Object, patch: &Value) -> Result<Value> {
     merge(&root(live), live, None, patch)
 }
 
-/// Applies a JSON patch. Unlike in RFC 6902, `replace` can add a field, and a missing one is null.
+/// Applies a JSON patch. Unlike in RFC 6902, `replace` can add a field, and `test` treats a missing
+/// field as null.
 pub(crate) fn json(manifest: &mut Value, operations: Vec<PatchOperation>) -> Result {
     for operation in operations {
         let mut steps = operation.path().as_str().split('/');

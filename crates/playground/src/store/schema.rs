@@ -42,9 +42,9 @@ pub struct Field {
     pub values: Vec<&'static str>,
     /// Whether `""`, 0 or false is the same as no value.
     pub(crate) omits_zero: bool,
-    /// What is stored if it has no value, or null.
+    /// The default value, or null if the field has no default.
     pub(crate) default: Value,
-    /// The field by which a patch merges the items of this list, which is empty for scalars.
+    /// The field by which a patch merges the items of this list. It is `""` for a list of scalars.
     pub merge_key: Option<&'static str>,
     /// Whether `kubectl apply` clears the fields in it that the manifest does not have.
     pub(crate) retains_keys: bool,

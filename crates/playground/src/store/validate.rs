@@ -46,8 +46,8 @@ const IMMORTAL_NAMESPACES: [&str; 3] = ["default", "kube-public", "kube-system"]
 
 impl Store {
     /// Validates a request to create an object, and returns the object without its UID. A key
-    /// without a name gets one from `generateName`. The store only remembers whether a valid PVC
-    /// has [chosen its class](Store::has_chosen_class).
+    /// without a name gets one from `generateName`. The object is not stored; the only side effect
+    /// is to record whether a valid PVC has [chosen its class](Store::has_chosen_class).
     pub(crate) fn check_create(&mut self, key: &Key, mut manifest: Value) -> Result<Object> {
         let prefix = manifest.generate_name().unwrap_or_default();
         let key = if key.name.is_empty() && !prefix.is_empty() {

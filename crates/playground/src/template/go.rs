@@ -21,7 +21,8 @@ pub(crate) type Functions<'f> = &'f dyn Fn(&str, &[&Value]) -> Option<Value>;
 /// A part of the object, which is cheap to clone, or a value that the template has computed.
 type Datum<'v> = Cow<'v, Value>;
 
-/// Fills a template. With `functions` it is one of ours, in which a missing value is empty.
+/// Fills a template. `functions` is given only for this crate's own templates, in which a missing
+/// value prints as empty.
 pub(crate) fn render(
     template: &str,
     object: &Value,

@@ -1,8 +1,8 @@
 //! Runs the terminal's shell on the simulated clock.
 //!
-//! A process that sleeps, here or at the other end of a connection, says until when, and the loop
-//! in [`Terminal::drive`] runs the cluster up to that time. Only `kubectl` and `sim` also advance
-//! the clock themselves, within one call.
+//! A process that sleeps, locally or at the other end of a connection, returns its wakeup time, and
+//! the loop in [`Terminal::drive`] runs the cluster up to that time. Only `kubectl` and `sim` also
+//! advance the clock themselves, within one call.
 
 use super::workstation::Workstation;
 use super::{Output, Terminal, interactive_shell};
@@ -63,7 +63,8 @@ impl Terminal {
         Ok(())
     }
 
-    /// Lets a connection, if there is one, notice what has happened at its other end.
+    /// If there is a remote connection, wakes the shell so that it notices any change to the remote
+    /// process.
     pub(super) fn resume_connection(&mut self, output: &mut Output) -> Result {
         if self.client.connections.is_empty() {
             return Ok(());

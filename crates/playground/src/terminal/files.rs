@@ -36,8 +36,8 @@ impl Terminal {
         files
     }
 
-    /// Returns the one of the [`Terminal::files`] for which `kubectl edit` or `vi` is waiting. An
-    /// empty line lets it go on.
+    /// Returns the name of the file for which `kubectl edit` or `vi` is waiting, which is one of
+    /// the [`Terminal::files`]. Entering an empty line lets the program continue.
     #[must_use]
     pub fn edited_file(&self) -> Option<&str> {
         let file = self.cluster.runtime.edited.as_ref()?;

@@ -1,5 +1,5 @@
-//! Carries out the reader's inputs: each within a limit on its work, and each line as a whole or,
-//! if it meets something that is not simulated, not at all.
+//! Carries out the reader's inputs. Each input has a limit on its work. Each line is a transaction,
+//! which is rolled back if it runs into something that is not simulated.
 
 use super::{Output, Terminal};
 use crate::error::{Error, Result, check_size};
@@ -41,15 +41,15 @@ impl Terminal {
         }
     }
 
-    /// Runs the cluster through the steps that follow each other closely, unless its
-    /// count of changes is still `earlier_changes`.
+    /// Lets the clock catch up, but only if the cluster's count of changes differs from
+    /// `earlier_changes`.
     pub(crate) fn catch_up_if_changed(&mut self, earlier_changes: usize) {
         if self.cluster.activity.changes() != earlier_changes {
             self.with_work_limit(|terminal| terminal.cluster.catch_up());
         }
     }
 
-    /// Returns the lines that the machines have for the reader since the last call.
+    /// Returns the notes for the reader since the last call, one per line.
     pub(crate) fn take_notes(&mut self) -> String {
         let lang = self.lang();
         self.cluster.runtime.notes.take(lang)

@@ -21,13 +21,14 @@ pub(super) static PROGRAMS: LazyLock<Vec<&str>> = LazyLock::new(|| {
 /// The work that a call of a program counts as, for parsing arguments and formatting a few objects.
 const STEPS_PER_CALL: u64 = 5_000;
 
-/// The machine of a shell that the reader types into. It lasts until that shell blocks.
+/// The shell's interface to the machine on which the reader is typing. It exists only until that
+/// shell blocks.
 pub(super) struct Workstation<'a> {
     cluster: &'a mut Cluster,
     client: &'a mut Client,
     /// The workstation itself, or the node on which the reader has logged in.
     place: Place,
-    /// The number of [`Client::connections`] that lead there.
+    /// The number of [`Client::connections`] between the terminal and `place`.
     depth: usize,
     mounts: Vec<Mount>,
     /// What a program could not simulate, in both languages. The shell keeps only the English.

@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 use tsunagu_manifests::pod::PodConstraints;
 use tsunagu_model::cluster::ResourceList;
 
-/// Returns the `pods` on a node with their `metadata`, and the `requests` and `limits` of each and
-/// of all, in cells such as `500m (3%)`.
+/// Returns JSON with the total `requests` and `limits` on a node, and a list of its `pods`, each
+/// with its own `metadata`, `requests` and `limits`. Amounts are formatted as in `500m (3%)`.
 pub(super) fn allocation(store: &Store, node_name: &str) -> Value {
     let mut rows = Vec::new();
     let mut requests = ResourceList::default();

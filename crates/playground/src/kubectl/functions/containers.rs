@@ -23,7 +23,7 @@ pub(super) fn in_pod(containers: &Value, pod: &Value) -> Value {
     containers.items("").iter().map(complete).collect()
 }
 
-/// Resolves a `fieldRef`. kubectl leaves one outside of the metadata empty.
+/// Resolves a `fieldRef`. As in kubectl, a field outside the metadata resolves to an empty string.
 pub(super) fn metadata_field(metadata: &Value, reference: &Value) -> String {
     pod_field(&json!({"metadata": metadata}), reference)
 }

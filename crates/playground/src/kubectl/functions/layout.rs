@@ -7,7 +7,8 @@ const CONTROLS: [&str; 5] = ["{{if ", "{{range ", "{{with ", "{{else", "{{end}}"
 /// The functions that return any number of whole lines.
 const BLOCKS: [&str; 2] = ["{{include ", "{{fields "];
 
-/// A template that does not end with a newline is part of a line, and only gets its tabs.
+/// Converts a template of `describe.yaml` to a Go template. If it does not end with a newline, it
+/// is only part of a line, and the only change is that each `|` becomes a tab.
 pub(super) fn expand(template: &str) -> String {
     let template = template.replace('|', "\t");
     if template.ends_with('\n') {

@@ -44,7 +44,7 @@ pub(super) fn replica_sets(store: &Store, deployment: &Value) -> Value {
     json!({"new": new, "old": old})
 }
 
-/// Returns the ready addresses behind the port of this name of a Service, or `<none>` if that has no
+/// Returns the ready addresses behind a named port of a Service, or `<none>` if the Service has no
 /// EndpointSlice.
 pub(super) fn ready_endpoints(store: &Store, service: &Value, port_name: &str) -> String {
     let mut slices = store.list_in(Kind::ENDPOINT_SLICE, service.namespace());

@@ -42,8 +42,8 @@ pub(super) fn list(collection: &Value, field: Option<&str>) -> String {
     or_none(words.join(","))
 }
 
-/// Returns the pairs of a mapping with `separator` in each, the elements of a list, or a lone
-/// string.
+/// Returns the entries of a value as strings: each key of a mapping joined to its value by
+/// `separator`, each element of a list, or a string by itself.
 pub(super) fn entries(collection: &Value, separator: &str) -> Vec<String> {
     match collection {
         Value::Object(fields) => fields
@@ -78,7 +78,7 @@ pub(super) fn first_line(text: &str) -> String {
     }
 }
 
-/// Keeps the further lines of a text in the column of its first.
+/// Inserts a tab after each newline, so that all lines of a text are aligned in one column.
 pub(super) fn in_column(text: &str) -> String {
     text.replace('\n', "\n\t")
 }

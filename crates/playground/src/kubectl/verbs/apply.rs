@@ -38,7 +38,7 @@ impl Kubectl<'_, '_> {
     }
 
     /// Updates each object to its manifest. With `force`, deletes all of them and creates them
-    /// again. As in kubectl, they stay deleted if one in the files cannot be read.
+    /// again. As in kubectl, they are not recreated if any object in the files cannot be read.
     pub(super) fn replace(&mut self, args: &Manifests, force: bool) -> Result {
         if force && args.sending.dry_run.is_some() {
             return Err(Error::client(

@@ -2,7 +2,8 @@
 //!
 //! Source: kubectl v1.34 `pkg/cmd/cp`.
 //!
-//! Not modeled: running `tar` in the container. The files are copied directly, with its errors.
+//! Not modeled: running `tar` in the container. The files are copied directly, but errors have the
+//! messages of `tar`.
 
 use crate::error::{Error, Result};
 use crate::kubectl::Kubectl;

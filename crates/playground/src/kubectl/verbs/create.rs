@@ -149,7 +149,8 @@ impl CreateCommand {
 }
 
 impl NewContainer {
-    /// Returns the container. Its words go into `words_field`, which is `command` or `args`.
+    /// Returns the container as JSON. The words after `--` go into `words_field`, which is
+    /// `command` or `args`.
     pub(super) fn to_json(&self, name: &str, words_field: &str) -> Value {
         let ports = self.port.map(|port| json!([{"containerPort": port}]));
         json!({

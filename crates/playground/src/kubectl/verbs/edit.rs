@@ -29,8 +29,8 @@ impl PendingEdit {
 }
 
 impl Kubectl<'_, '_> {
-    /// Without `$KUBE_EDITOR`, this waits for a line while the reader changes the file on the page.
-    /// The file stays if the change is rejected.
+    /// Edits an object in a temporary file. Without `$KUBE_EDITOR`, this waits for a line of input
+    /// while the reader changes the file on the page. The file is kept if the change is rejected.
     pub(super) fn edit(&mut self, targets: &Targets) -> Result {
         let edit = match self.call.recall::<PendingEdit>() {
             Some(edit) => edit,

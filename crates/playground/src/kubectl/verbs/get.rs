@@ -1,7 +1,8 @@
 //! `kubectl get`.
 //!
-//! A real `--watch` runs in a second terminal while a change is made in the first. There is only
-//! one here, so it replays what has happened since the last change, and ends by itself.
+//! A real `--watch` runs in a second terminal while a change is made in the first. The playground
+//! has only one terminal, so `--watch` replays what has happened since the last change, and then
+//! exits.
 //!
 //! Source: kubectl v1.34 `pkg/cmd/get`.
 //!

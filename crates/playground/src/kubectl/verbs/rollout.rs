@@ -38,7 +38,8 @@ enum WorkloadAction {
 }
 
 impl Kubectl<'_, '_> {
-    /// Unlike other verbs, this one stops at the first object in a file that does not exist.
+    /// Sets the replicas of each workload. Unlike other verbs, `scale` stops at the first object
+    /// from a file that is missing from the cluster.
     pub(super) fn scale(&mut self, targets: &Targets, replicas: u32) -> Result {
         let mut scope = self.scope(targets)?;
         let is_missing = |key| self.cluster.store.get(key).is_none();

@@ -16,10 +16,11 @@ pub(in crate::runtime) const TOKEN: &str = "a-simulated-token";
 
 /// The directory from which nginx serves files.
 pub(in crate::runtime) const DOCUMENT_ROOT: &str = "/usr/share/nginx/html";
-/// The logs of nginx, which lead to the standard output unless a volume covers them.
+/// The logs of nginx, which lead to the standard output unless a volume is mounted over them.
 pub(in crate::runtime) const NGINX_LOGS: [&str; 2] =
     ["/var/log/nginx/access.log", "/var/log/nginx/error.log"];
-/// The configuration of nginx, which is there to be looked at or covered, and is never read.
+/// The configuration files of nginx. A reader can view them or mount a volume over them, but the
+/// simulated nginx never parses them.
 pub(in crate::runtime) const NGINX_FILES: [(&str, &str); 2] = [
     (
         "/etc/nginx/nginx.conf",

@@ -12,7 +12,7 @@ pub(crate) struct Log {
 }
 
 impl Log {
-    /// Appends text. At twice [`LOG_BYTES`], only that many are kept.
+    /// Appends text. When the log exceeds twice [`LOG_BYTES`], it is cut to its last [`LOG_BYTES`].
     pub(in crate::runtime) fn push(&mut self, text: &str) {
         self.data.push(text.as_bytes());
         if self.data.len() > 2 * LOG_BYTES {

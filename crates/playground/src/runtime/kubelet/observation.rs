@@ -1,7 +1,8 @@
-//! Notices when a container changes, so that its probes and its database can rest until then.
+//! Detects changes to a container, so that its probes and its database need not run while nothing
+//! changes.
 //!
-//! This stands for nothing real. A probe every ten seconds, or a server that keeps looking at its
-//! files, would make a skipped day slow.
+//! This is an optimization with no counterpart in Kubernetes. Running a probe every ten seconds, or
+//! having a server poll its files, would make it slow to skip a simulated day.
 
 use crate::runtime::container::Container;
 use crate::runtime::{Place, Runtime};
@@ -28,7 +29,8 @@ struct RunningPrograms {
 }
 
 impl Runtime {
-    /// Resumes the probes of the containers that have changed, and has their servers looked at.
+    /// Resumes the probes of the containers that have changed. If such a container runs a database,
+    /// also queues its pod for a sync.
     pub(in crate::runtime) fn notice_changes(&mut self, world: &World) {
         let mut changed = Vec::new();
         let mut observed = 0;

@@ -1,7 +1,7 @@
 //! Schedules the startup, liveness and readiness probes of a container, and acts on their results.
 //!
-//! A probe that confirms its verdict, and has looked only at its own container, is suspended until
-//! [`super::observation`] notices a change there.
+//! A probe is suspended if its result confirms its current verdict and depends only on its own
+//! container. It resumes when [`super::observation`] detects a change in that container.
 //!
 //! Source: Kubernetes v1.34 `pkg/kubelet/prober/worker.go`.
 
@@ -99,7 +99,7 @@ impl Probes {
             .all(|probe| probe.is_passing || probe.kind == ProbeKind::Liveness)
     }
 
-    /// Has each probe run again at its next turn.
+    /// Resumes the suspended probes. Each runs at the start of its next period.
     pub(super) fn resume(&mut self, now: Millis) {
         for probe in &mut self.all {
             probe.resume(now);

@@ -45,7 +45,8 @@ struct ContainerConfig {
 }
 
 impl PodSync<'_> {
-    /// Returns whether the container has been created. It may have failed at once.
+    /// Tries to start a container, and returns whether it was created. A created container may
+    /// still have failed immediately.
     pub(super) fn start_container(&mut self, index: usize, spec: &Value) -> bool {
         let configured = find_image(spec).and_then(|image| {
             let config = self.configure(index, spec, image);

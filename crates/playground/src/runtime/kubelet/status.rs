@@ -53,16 +53,17 @@ impl PodSandbox {
 }
 
 impl PodSync<'_> {
-    /// Returns the state that the stored status shows, unless the object or the model has changed
-    /// since that was written. It must be called before the sync changes the sandbox.
+    /// Returns the summary of the sandbox that the stored status reflects, or `None` if the Pod
+    /// object or the model has changed since that status was written. Call this before the sync
+    /// changes the sandbox.
     pub(super) fn reported_state(&self) -> Option<SandboxSummary> {
         let sandbox = self.sandbox();
         let is_reported = self.runtime.reported.contains(&self.id);
         (is_reported && sandbox.pod.is_same_version(&self.object)).then(|| sandbox.summary())
     }
 
-    /// Returns what the model does not know yet: whether the pod is ready, which PVs it cannot
-    /// write to, and whether it has ended.
+    /// Returns the commands that tell the model what it does not know yet: whether the pod is
+    /// ready, which PVs it cannot write to, and whether it has ended.
     pub(super) fn commands_for_model(&self) -> Vec<Command> {
         let mut commands = Vec::new();
         if self.pod.removed {

@@ -170,7 +170,8 @@ impl PodSync<'_> {
     }
 
     /// Removes the directory of a pod that has ended. Finalizers do not delay this, but a user's
-    /// mount in that directory does. In that case, the mirror has left its object to this function.
+    /// mount in that directory does. After such a delay, this function also deletes the Pod object,
+    /// which `cluster/mirror.rs` otherwise does.
     pub(super) fn tear_down(&mut self) {
         if !self.runtime.user_mounts(self.world, self.id).is_empty() {
             self.runtime

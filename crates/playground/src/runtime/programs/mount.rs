@@ -56,14 +56,15 @@ pub(super) fn run(host: &mut Host<'_>, call: &mut Call<'_>) -> Result {
     }
 }
 
-/// Prints a message that names its own program, and sets the exit code.
+/// Prints an error message as it is, without adding the program's name, and sets the exit code.
 pub(super) fn fail(call: &mut Call<'_>, status: u8, message: &str) -> Result {
     call.write(STDERR, format!("{message}\n"));
     call.status = status;
     Ok(())
 }
 
-/// Returns the place whose table has the mounts that a process makes at a path, and the path there.
+/// Returns where to record a mount that a process makes at `path`: the place whose mount table gets
+/// the entry, and the path in that place.
 ///
 /// A mount in a volume with `Bidirectional` propagation is recorded only on the node, from where it
 /// propagates back to the container.

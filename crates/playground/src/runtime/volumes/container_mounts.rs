@@ -36,7 +36,7 @@ pub(in crate::runtime) struct MountRequest<'a> {
 /// The mounts of a container.
 #[derive(Default)]
 pub(in crate::runtime) struct MountTable {
-    /// Its root first.
+    /// The mounts, starting with the root.
     pub(in crate::runtime) mounts: Vec<Mount>,
     /// The volumes through which mounts propagate.
     pub(in crate::runtime) bindings: Vec<Binding>,

@@ -1,4 +1,4 @@
-//! The mounts that could not work on a real node, in the words of the programs that refuse them.
+//! The errors for mounts that would fail on a real node, with the messages of the real programs.
 //!
 //! Source: Kubernetes v1.34 `pkg/volume/util/operationexecutor`, `k8s.io/mount-utils` and
 //! `mount.nfs`.

@@ -56,8 +56,9 @@ impl Mounter<'_> {
         Ok(MountedVolume { path, ..published })
     }
 
-    /// Checks a path on the node against a `type` such as `DirectoryOrCreate`, and creates it if
-    /// that allows, a directory with `mode`. The target of the mount is the path without links.
+    /// Checks a path on the node against a `hostPath` type such as `DirectoryOrCreate`, and creates
+    /// the path if the type allows that. A new directory gets `mode`. The `target` of the returned
+    /// mount is the path with its symbolic links resolved.
     pub(super) fn open_host_path(
         &mut self,
         path: &str,

@@ -32,7 +32,7 @@ struct TypeMismatch {
     reason: String,
 }
 
-/// Checks the types in a manifest, and returns the paths of the fields that it had to remove.
+/// Checks the types in a manifest, removes its unknown fields, and returns their paths.
 pub(crate) fn remove_unknown_fields(key: &Key, manifest: &mut Value) -> error::Result<Vec<String>> {
     let bad_request = |_: &str, reason: &str| Error::server("BadRequest", reason);
     let unknown = decode(key, manifest, &bad_request)?;

@@ -1,7 +1,7 @@
 //! Reads the objects in a file of manifests, as kubectl does.
 //!
-//! The reasons are kubectl's and the API server's. Unlike theirs, an error starts with the file and
-//! the line.
+//! The error messages are those of kubectl and the API server, except that each starts with the
+//! file and the line.
 
 use super::checks::find_errors;
 use super::decode::{Locate, UnknownField, decode};
@@ -18,7 +18,7 @@ use tsunagu_manifests::json::{Document, Malformed, parse_like_kubectl};
 /// An object in a file.
 pub(crate) struct FileObject {
     pub(crate) key: Key,
-    /// As it is written.
+    /// The manifest as it is written in the file.
     pub(crate) manifest: Value,
     /// The API server's answer to a value of a wrong type or to an unknown field, if it has one.
     /// `replace --force` needs it even with [`Validation::Off`].

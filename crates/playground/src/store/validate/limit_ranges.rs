@@ -39,8 +39,8 @@ pub(super) fn set_resources(store: &Store, key: &Key, pod: &mut Value) {
     }
 }
 
-/// Fails if a pod or a PVC is outside the bounds of a LimitRange, with all that the first such
-/// range objects to.
+/// Fails if a pod or a PVC is outside the bounds of a LimitRange. The error lists all violations of
+/// the first such LimitRange.
 pub(super) fn check(store: &Store, object: &Object) -> Result {
     for range in store.list_in(Kind::LIMIT_RANGE, &object.key.namespace) {
         match &violations(range, object)[..] {

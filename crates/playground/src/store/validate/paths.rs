@@ -15,8 +15,8 @@ pub(super) fn join(path: &str, fields: &str) -> String {
     joined.trim_matches('.').into()
 }
 
-/// Calls `visit` with each value that a pattern selects in `parent`, which is at `path`. It also
-/// gets a function that returns the path of that value, since few of those are ever needed.
+/// Calls `visit` with each value that a pattern selects in `parent`, which is at `path`. `visit`
+/// also gets a function that builds the path of the value, since most paths are never needed.
 pub(super) fn select(
     parent: &Value,
     path: &str,

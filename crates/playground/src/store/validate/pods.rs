@@ -54,8 +54,9 @@ pub(super) fn qos_class(spec: &Value) -> &'static str {
     }
 }
 
-/// Adds the labels of a new pod that `matchLabelKeys` and `mismatchLabelKeys` name to their
-/// selectors (`mutatePodAffinity` and `mutateTopologySpreadConstraints`).
+/// Adds the labels that `matchLabelKeys` and `mismatchLabelKeys` name to the selectors of a new
+/// pod's affinity terms and spread constraints (`mutatePodAffinity` and
+/// `mutateTopologySpreadConstraints`).
 pub(super) fn merge_label_keys(pod: &mut Value) {
     let labels = pod.at(meta::LABELS).clone();
     for constraint in items_mut(pod, "/spec/topologySpreadConstraints") {

@@ -15,7 +15,7 @@ use std::sync::LazyLock;
 /// A path such as `ports[*].name`.
 type FieldPattern = &'static str;
 
-/// A line of `rules.txt`. Its action is for each of its fields for which all conditions hold.
+/// A line of `rules.txt`. Its action applies to each of its fields for which all conditions hold.
 pub(super) struct Rule {
     pub(super) fields: Vec<FieldPattern>,
     pub(super) conditions: Vec<Condition>,
@@ -23,7 +23,8 @@ pub(super) struct Rule {
 }
 
 pub(super) struct Condition {
-    /// It holds if one of these passes the test. Without any, the rule's field is tested.
+    /// The condition holds if any of these fields passes the test. If the list is empty, the rule's
+    /// own field is tested.
     pub(super) fields: Vec<FieldPattern>,
     test: Test,
     is_negated: bool,
@@ -61,7 +62,8 @@ pub(super) enum Action {
     Refuse,
 }
 
-/// The rules by the name of their type or group, after those that follow from the schema.
+/// The rules by the name of their type or group. Each list starts with the rules that the schema
+/// implies.
 pub(super) static RULES: LazyLock<BTreeMap<&str, Vec<Rule>>> = LazyLock::new(|| {
     let mut sections = parse_sections(include_str!("rules.txt"));
     for name in STRUCTS.keys() {
@@ -73,7 +75,8 @@ pub(super) static RULES: LazyLock<BTreeMap<&str, Vec<Rule>>> = LazyLock::new(|| 
 });
 
 impl Rule {
-    /// Returns whether the conditions hold for a field of `parent`. `seen` has the earlier values.
+    /// Returns whether the conditions hold for `value`, a field of `parent`. `seen` collects the
+    /// values so far, to detect duplicates.
     pub(super) fn applies(
         &self,
         parent: &Value,

@@ -20,8 +20,8 @@ struct RuledChange {
     pointer: String,
 }
 
-/// Fails if a manifest is for another object, or for an earlier version of this one. It may leave
-/// out all but the name.
+/// Fails if a manifest is for another object, or for an earlier version of this one. The manifest
+/// must have the name, but may omit the namespace, the UID and the `resourceVersion`.
 pub(super) fn check_identity(old: &Object, new: &Value) -> Result {
     let key = &old.key;
     let name = new.name();

@@ -50,7 +50,7 @@ pub(super) fn peer_url(node: NodeId) -> String {
 }
 
 impl<'a> EtcdClient<'a> {
-    /// Takes the endpoints separated by commas.
+    /// Creates a client. `endpoints` is a comma-separated list.
     pub(super) fn new(host: &'a Host<'a>, etcd: &'a quorum::World, endpoints: &str) -> Self {
         EtcdClient {
             host,

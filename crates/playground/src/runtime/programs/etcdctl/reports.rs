@@ -17,7 +17,7 @@ pub(super) struct EtcdReport {
     /// The headers of its table. There are none if the command has no result.
     columns: &'static [&'static str],
     entries: Vec<ReportEntry>,
-    /// If the JSON is an object, and not just the list of the entries, its `header`.
+    /// The `header` of the JSON output, if that output is an object and not just a list of entries.
     json_header: Option<String>,
     /// The lines about requests that have failed.
     pub(super) errors: String,

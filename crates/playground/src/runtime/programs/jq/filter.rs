@@ -25,7 +25,7 @@ pub(super) struct JqVariable {
 }
 
 impl JqVariable {
-    /// Takes the name without the `$`.
+    /// Creates a variable. `name` is given without the `$`.
     pub(super) fn new(name: &str, value: Val) -> JqVariable {
         JqVariable {
             name: format!("${name}"),
