@@ -2,17 +2,18 @@
 //!
 //! The file must be a YAML mapping in block style, with its keys at the start of their lines.
 
-/// Replaces the lines of a top-level key by `section`, or appends that if there is no such key.
+/// Replaces the lines of a top-level key with `section`, or appends `section` if the key is
+/// missing.
 #[must_use]
 pub fn replace_section(source: &str, key: &str, section: &str) -> String {
     let (before, _, after) = split(source, "", key);
     format!("{before}{section}{after}")
 }
 
-/// Sets a key to a text. `path` is the key and those above it, such as `["debrief", "cause"]`. If
-/// the key has translations, only that with the tag `language` changes.
+/// Sets a key to `text`. `path` leads from the top level to the key, as in `["debrief", "cause"]`.
+/// If the key has translations, only the translation with the tag `language` changes.
 ///
-/// Returns `None` if a mapping on the way is in flow style.
+/// Returns `None` if a mapping along the path is in flow style.
 #[must_use]
 pub fn set_text(source: &str, path: &[&str], language: &str, text: &str) -> Option<String> {
     let (key, inner_path) = path.split_first()?;
@@ -70,7 +71,8 @@ fn is_flow_mapping(text: &str) -> bool {
     text.trim_start().starts_with('{')
 }
 
-/// Returns the lines before a key that has this indent, its own, and those after it.
+/// Splits `source` into the lines before `key`, the lines of the key and its value, and the lines
+/// after them. The key must be indented by `indent`.
 fn split(source: &str, indent: &str, key: &str) -> (String, String, String) {
     let lines: Vec<_> = source.lines().collect();
     let head = format!("{indent}{key}:");

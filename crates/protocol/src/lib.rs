@@ -1,7 +1,8 @@
 //! The messages between the playground's page and its engine, which runs in a web worker.
 //!
-//! The page sends one [`Request`] at a time, and the engine answers each with one [`Reply`]. The page
-//! keeps everything that a new engine needs to continue, so it can terminate one at any time.
+//! The page sends one [`Request`] at a time, and the engine answers each with one [`Reply`]. The
+//! page keeps everything that a new engine needs to continue, so it can terminate the worker at any
+//! time.
 
 pub mod challenge_file;
 mod permalink;
@@ -19,7 +20,8 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The size of a paste, of a file in the editor, and of the manifests of one command, in bytes.
+/// The maximum size of a paste, of a file in the editor, and of the manifests of one command, in
+/// bytes.
 pub const FILE_BYTES: usize = 64_000;
 /// The names of the file that `kubectl apply -k` reads in a directory.
 pub const KUSTOMIZATION_FILES: [&str; 3] =
@@ -46,7 +48,7 @@ pub enum Input {
 }
 
 impl Input {
-    /// Returns its command, which is empty for a key or a file.
+    /// Returns the command line, or an empty string for Ctrl-C, Ctrl-D or a saved file.
     #[must_use]
     pub fn line(&self) -> &str {
         match self {
@@ -66,13 +68,13 @@ impl Input {
     }
 }
 
-/// What was last typed in a file.
+/// The reader's latest text of a file in the editor.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Draft {
     /// The whole text.
     pub text: Rc<str>,
-    /// The number of entries after which a command had changed the file. The draft applies only
-    /// before that.
+    /// If a command has overwritten the file, the length of the session's history after that
+    /// command. The draft applies again once that command is undone.
     pub until: Option<usize>,
 }
 
@@ -93,9 +95,9 @@ pub type Drafts = BTreeMap<String, Draft>;
 /// Where a challenge comes from.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Start {
-    /// A [`Permalink::start`].
+    /// The challenge that this [`Permalink::start`] names or contains.
     Named(Rc<str>),
-    /// The text of a challenge file that the host page has.
+    /// The text of a challenge file that the page embedding the playground supplies.
     Embedded(Rc<str>),
     /// The text of a challenge file to verify for its author, or `None` for `docs/challenge.yaml`.
     Preview(Option<Rc<str>>),
@@ -108,11 +110,12 @@ pub struct Opening {
     pub lang: String,
     /// The challenge.
     pub start: Start,
-    /// The [`Update::steps`] to replay, or nothing.
+    /// The encoded inputs to replay, from [`Update::steps`]. Empty if there are none.
     pub steps: Rc<str>,
     /// The reader's drafts.
     pub drafts: Drafts,
-    /// The first [`Reply::Stage`] to leave out.
+    /// The [`Reply::Stage`] before which the replay stops, because an earlier worker did not
+    /// complete that stage.
     pub stop_at: Option<usize>,
 }
 
@@ -123,24 +126,24 @@ pub enum Change {
     Input(Input),
     /// Adds the input that sleeps until the next change in the cluster.
     SkipAhead,
-    /// Goes back to the start.
+    /// Undoes all inputs.
     Reset,
-    /// Goes back by one command.
+    /// Undoes the last command.
     Undo,
-    /// Goes back to before the data was lost.
+    /// Undoes commands until the lost data exists again.
     UndoLoss,
-    /// Goes forward by one command.
+    /// Redoes the next undone command.
     Redo,
-    /// Runs the challenge's mistake.
+    /// Runs the challenge's `mistake`, a script that loses the data.
     MakeMistake,
 }
 
 /// What the page asks for.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Request {
-    /// Replaces the session.
+    /// Opens a session in place of the current one.
     Open(Opening),
-    /// Changes it.
+    /// Changes the current session.
     Change(Change),
     /// Replaces the draft of a file.
     Edit {
@@ -149,7 +152,7 @@ pub enum Request {
         /// The whole text of the file.
         text: String,
     },
-    /// The words that can replace the last word of this line.
+    /// Asks for the completions of the last word of this command line.
     Complete(String),
     /// Asks for the error in a manifest, if it has one.
     CheckManifest {
@@ -158,26 +161,26 @@ pub enum Request {
         /// The whole text of the file.
         text: String,
     },
-    /// The problem of this challenge file.
+    /// Asks for the error in this challenge file, if it has one.
     CheckChallenge(String),
-    /// The parts of a link.
+    /// Asks for the parts of a link to share.
     Share {
-        /// Whether it leads to the current moment, and not to the unsolved challenge.
+        /// Whether the link opens the current state, instead of the unsolved challenge.
         with_steps: bool,
     },
-    /// A challenge file that starts where the session is.
+    /// Asks for a challenge file that starts in the session's current state.
     MakeChallenge,
-    /// This challenge file, with the session as its solution.
+    /// Asks for a copy of this challenge file that has the session's inputs as its solution.
     RecordSolution(Rc<str>),
-    /// The [`Permalink::start`] for this challenge file.
+    /// Asks for this challenge file in compressed form, as a [`Permalink::start`].
     Pack(String),
 }
 
 /// What the engine sends.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Reply {
-    /// Not yet the reply: [`Request::Open`] has reached the input with this number, from 1. Stage 0
-    /// is the challenge's setup.
+    /// A progress report, which precedes the reply to [`Request::Open`]. Stage 0 is the challenge's
+    /// setup, and stage `n` is the replay of the `n`th input.
     Stage(usize),
     /// For [`Request::Open`].
     Opened {
@@ -197,7 +200,8 @@ pub enum Reply {
         /// The words that can replace the line's last word, sorted.
         words: Rc<[String]>,
     },
-    /// The first line of a file's error, if it has one.
+    /// For [`Request::CheckManifest`] and [`Request::CheckChallenge`]: the first line of the file's
+    /// error, if it has one.
     Checked(Option<String>),
     /// For [`Request::Share`].
     Shared(Rc<Shared>),
@@ -222,11 +226,12 @@ pub struct Update {
     pub drafts: Drafts,
     /// The encoded inputs to save.
     pub steps: Rc<str>,
-    /// Whether the request has added an input that did more than read or wait.
+    /// Whether the request has added an input that changed something, rather than only reading or
+    /// waiting.
     pub is_change: bool,
-    /// The first steps that the cluster has taken during the request, in their order.
+    /// The frames that animate the request: one for each of the first steps that the cluster took.
     pub frames: Rc<[Frame]>,
-    /// Whether the inputs in the request were left out.
+    /// Whether the session has rejected the inputs in the request, such as when it is full.
     pub is_rejected: bool,
 }
 
@@ -237,11 +242,12 @@ pub struct Shared {
     pub challenge: Option<PackedChallenge>,
     /// The names of all files in the challenge, hidden ones too, separated by commas.
     pub files: String,
-    /// The [`Permalink::steps`].
+    /// The encoded inputs, for [`Permalink::steps`].
     pub steps: String,
     /// Whether the challenge or one of the inputs writes a Secret.
     pub has_secret: bool,
-    /// Whether it has every draft. One can be too large, or the session full.
+    /// Whether the link includes every draft. A draft is left out if it is too large, or if the
+    /// session is full.
     pub is_complete: bool,
 }
 

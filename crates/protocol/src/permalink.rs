@@ -6,29 +6,30 @@ use std::fmt;
 /// else, such as after a change to the setup of a challenge.
 pub const FORMAT_VERSION: u32 = 5;
 
-/// The start on which a first visit opens.
+/// The name of the introduction, which opens on a first visit.
 pub const INTRO: &str = "intro";
-/// The start without a goal in the default cluster.
+/// The name of free play, which has no goal, in the default cluster.
 pub const EXAMPLE: &str = "example";
 
-/// Returns the name of a built-in start's page, in the directory of the playground.
+/// Returns the file name of a built-in challenge's page, in the playground's directory of the site.
 #[must_use]
 pub fn page_file(start: &str) -> String {
     format!("{start}.html")
 }
 
-/// `vVERSION.playground.START~STEPS`, or only `START`.
+/// The URL fragment of a link to the playground: `vVERSION.playground.START~STEPS`, or only
+/// `START`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Permalink<'a> {
     /// The name of a built-in challenge, the permalink of a figure, the hash of an embedded
     /// challenge, or [`Permalink::PACKED`] and a compressed challenge file.
     pub start: &'a str,
-    /// The encoded inputs, or nothing.
+    /// The encoded inputs to replay. Empty if there are none.
     pub steps: &'a str,
 }
 
 impl<'a> Permalink<'a> {
-    /// The prefix of a start that holds its challenge.
+    /// The prefix of a [`start`](Self::start) that contains a compressed challenge file.
     pub const PACKED: &'static str = "shared-";
 
     /// Splits a fragment. Returns `None` if it has another [`FORMAT_VERSION`].

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 pub struct Frame {
     /// The step, as an instruction such as "Detach pv-1 from node-a".
     pub caption: String,
-    /// The state during the step, with what it acts on marked.
+    /// The state during the step, in which the objects that the step affects are marked.
     pub picture: Picture,
 }
 
@@ -18,8 +18,8 @@ pub struct Picture {
     pub disks: Vec<Disk>,
     /// The lower row, sorted by zone.
     pub machines: Vec<Machine>,
-    /// The line below them: the state of etcd's quorum, a note that the state of the machines is
-    /// hidden, or nothing.
+    /// The line of text below the machines. It gives the state of etcd's quorum, says that the
+    /// state of the machines is hidden, or is empty.
     pub legend: Vec<Span>,
     /// Whether etcd has lost its quorum.
     pub has_lost_quorum: bool,
@@ -51,18 +51,19 @@ pub enum Span {
 pub struct Object {
     /// Its text.
     pub label: Vec<Span>,
-    /// The commands that a click offers.
+    /// The commands that the page suggests when the label is clicked.
     pub offers: Vec<String>,
-    /// What a click selects.
+    /// The selection that a click on the label makes.
     pub selects: Option<Selection>,
 }
 
-/// What the reader has clicked last.
+/// The part of the picture that the reader has clicked last. It determines which switches are
+/// shown.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Selection {
     /// The node or the zone with this name.
     Domain(String),
-    /// A PV or a PVC, which depend on the driver.
+    /// Any PV or PVC. The page then shows the switch of the CSI driver.
     Storage,
 }
 
@@ -73,23 +74,24 @@ pub struct Disk {
     pub id: usize,
     /// Its label.
     pub name: String,
-    /// Whether there is storage behind it.
+    /// Whether the storage exists. It does not for a PVC without a PV, for example.
     pub exists: bool,
-    /// Whether two nodes have written to it at once, or it was detached from a writer.
+    /// Whether two nodes have written to the disk at once, or it was detached while a pod was
+    /// writing.
     pub is_corrupt: bool,
     /// Whether it is a snapshot.
     pub is_snapshot: bool,
-    /// The name of its only file, or else of its directory.
+    /// The name of the file that is shown, or else of the directory that is listed.
     pub title: String,
-    /// The end of that file, or the names of its first files.
+    /// The last lines of that file, or the first file names in that directory.
     pub lines: Vec<String>,
-    /// Whether the lines are names.
+    /// Whether [`lines`](Self::lines) are file names.
     pub is_listing: bool,
-    /// How full it is, in percent, unless that is less than 1.
+    /// How full the disk is, in percent, or `None` below 1%.
     pub usage: Option<u8>,
-    /// The label above it.
+    /// The label above the disk, which describes the PV or the snapshot.
     pub facts: Option<Object>,
-    /// The PVC below it.
+    /// The label below the disk, which describes the PVC.
     pub claim: Option<Object>,
     /// Whether the reader's last change has affected it.
     pub is_changed: bool,
@@ -97,14 +99,14 @@ pub struct Disk {
     pub is_active: bool,
 }
 
-/// A node, or the place of the pods that have none.
+/// A node, or the area for the pods that are not scheduled.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Machine {
     /// Its zone, whose label can be empty.
     pub zone: Object,
     /// The node.
     pub node: Option<Node>,
-    /// Its columns.
+    /// The columns in which the machine's pods are drawn.
     pub slots: Vec<Slot>,
 }
 
@@ -115,10 +117,10 @@ pub struct Node {
     pub name: String,
     /// Its name, and its status and taints if they are not normal.
     pub object: Object,
-    /// Its state as a member of etcd and as a machine, what it depends on, and why it cannot take a
-    /// pending pod.
+    /// Further labels, one per line: the state of the node's etcd member and of its machine, the
+    /// failure domains that it depends on, and why a Pending pod cannot be scheduled on it.
     pub roles: Vec<Vec<Span>>,
-    /// Whether it is off, cut off or NotReady.
+    /// Whether the node is powered off, disconnected or NotReady.
     pub is_down: bool,
     /// Whether a volume is attached to it.
     pub is_attached: bool,
@@ -131,24 +133,25 @@ pub struct Node {
 pub struct Slot {
     /// The pod, or `None` for the attached volumes that no pod uses.
     pub pod: Option<Pod>,
-    /// The line from its node to each of [`Picture::disks`].
+    /// For each of [`Picture::disks`], the line from that disk to the column's node, if there is
+    /// one.
     pub wires: Vec<Option<Wire>>,
 }
 
-/// The state of an attachment, which is a line from a disk to a node, or of a mount, which leads on
-/// from there to a pod.
+/// The state of a line in the picture. A line from a disk to a node is an attachment, and a line
+/// from a node to a pod is a mount.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 pub enum Wire {
-    /// In place.
+    /// The volume is attached or mounted.
     Connected,
-    /// The step of the frame makes it.
+    /// The frame's step is attaching or mounting the volume.
     Connecting,
-    /// The step of the frame removes it.
+    /// The frame's step is detaching or unmounting the volume.
     Disconnecting,
-    /// Wanted, but not there yet.
+    /// A pod is waiting for the attach or the mount.
     Waiting,
-    /// Stuck until somebody acts.
+    /// The attach or the mount will not succeed without action.
     Blocked,
 }
 
@@ -161,13 +164,14 @@ pub struct Pod {
     pub object: Object,
     /// How it is drawn.
     pub look: Look,
-    /// Its status, and how the truth differs.
+    /// The status that kubectl shows, and how the pod's actual state differs from it.
     pub status: Vec<Span>,
     /// The pod's mounts of PVs.
     pub mounts: Vec<Mount>,
     /// Its files outside PVs.
     pub files: Vec<PodFile>,
-    /// Its sandbox's owner, and the budget that blocks its eviction.
+    /// Further labels: the owner of the pod's Sandbox, and the PodDisruptionBudget that blocks its
+    /// eviction.
     pub notes: Vec<Object>,
     /// Whether it is waiting for something.
     pub is_stuck: bool,
@@ -192,7 +196,7 @@ pub struct Mount {
 pub enum Look {
     /// Running or completed.
     Healthy,
-    /// Terminating, or not as the API server lists it.
+    /// The pod is Terminating, or its actual state differs from the status in the API server.
     Unconfirmed,
     /// A container keeps failing.
     Crashing,
@@ -202,10 +206,11 @@ pub enum Look {
     Waiting,
 }
 
-/// The largest file that a pod has in one type of place.
+/// An excerpt of the largest file that a pod has in one kind of storage outside PVs, such as its
+/// container or an emptyDir.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct PodFile {
-    /// The place.
+    /// The sentence that says where the file is or was.
     pub caption: String,
     /// Its path, and the number of other files.
     pub title: String,
@@ -229,11 +234,11 @@ pub struct SwitchGroup {
 pub struct Switch {
     /// Its label.
     pub label: String,
-    /// Its state, or `None` for a button that does not give the state away.
+    /// Whether the switch is on, or `None` to draw a button that does not reveal the state.
     pub is_on: Option<bool>,
     /// The subcommand.
     pub action: SimCommand,
-    /// The failure domain, or nothing.
+    /// The name of the failure domain. Empty for the switch of the driver.
     pub operand: String,
 }
 

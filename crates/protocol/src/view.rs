@@ -6,7 +6,8 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// What stays the same during a session. In its prose, backticks mark code.
+/// The challenge of a session, which does not change while the session runs. In its texts,
+/// backticks mark code.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Task {
     /// The title of the challenge.
@@ -15,7 +16,7 @@ pub struct Task {
     pub description: String,
     /// The checks that make up the goal.
     pub checks: Vec<ChecklistItem>,
-    /// Whether the checks are steps.
+    /// Whether the checks are ordered steps, of which the page shows one at a time.
     pub is_guided: bool,
     /// The hints.
     pub hints: Vec<String>,
@@ -27,11 +28,11 @@ pub struct Task {
     pub files: BTreeMap<String, String>,
     /// In a preview, the challenge file.
     pub source: Option<Rc<str>>,
-    /// Whether the challenge has started. Otherwise the texts are not its own.
+    /// Whether the challenge has started. If not, the other fields describe a placeholder.
     pub has_started: bool,
     /// Why the challenge did not start or, in a preview, why it is not verified.
     pub error: Option<String>,
-    /// The built-in starts: the challenges in the order of the course, and then those without a goal.
+    /// The built-in challenges in the order of the course, followed by free play in each scenario.
     pub course: Rc<[Listing]>,
 }
 
@@ -44,8 +45,8 @@ pub struct ChecklistItem {
     pub instruction: Option<String>,
 }
 
-/// Returns whether a span of code in the prose of a [`Task`] is a command that the reader can run.
-/// A mere name, such as `kubectl cp`, is none.
+/// Returns whether a span of code in the texts of a [`Task`] is a command that the reader can run.
+/// The name of a command without its arguments, such as `kubectl cp`, does not count.
 #[must_use]
 pub fn is_command(code: &str) -> bool {
     let words: Vec<_> = code.splitn(3, ' ').collect();
@@ -58,7 +59,7 @@ pub fn is_command(code: &str) -> bool {
     )
 }
 
-/// Returns the [commands](is_command) that such prose has between backticks.
+/// Returns the [commands](is_command) between backticks in a text of a [`Task`].
 pub fn quoted_commands(prose: &str) -> impl Iterator<Item = &str> {
     let code = prose.split('`').skip(1).step_by(2);
     code.filter(|code| is_command(code))
@@ -75,7 +76,7 @@ pub struct Debrief {
     pub production: String,
 }
 
-/// A built-in start.
+/// A built-in challenge, as an entry of the list of challenges.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Listing {
     /// Its name in a link.
@@ -86,7 +87,7 @@ pub struct Listing {
     pub description: String,
     /// Its number in the course, from 1, if it has a goal.
     pub number: Option<usize>,
-    /// The title of the unit that starts with it.
+    /// The title of a unit of the course, if this is the unit's first challenge.
     pub unit: Option<String>,
     /// How hard it is.
     pub difficulty: Option<Difficulty>,
@@ -117,21 +118,22 @@ pub struct View {
     pub progress: Progress,
     /// The step that cannot happen yet, such as "Waiting to attach pv-1 to node-b".
     pub awaited_step: Option<String>,
-    /// Whether [`Change::SkipAhead`](crate::Change::SkipAhead) lets a controller go on.
+    /// Whether a controller would make progress after
+    /// [`Change::SkipAhead`](crate::Change::SkipAhead).
     pub can_skip_ahead: bool,
     /// Whether more checks will pass if the reader only waits.
     pub improves_with_time: bool,
     /// The number of inputs up to this moment.
     pub input_count: usize,
-    /// The last of them.
+    /// The most recent inputs, with their results.
     pub entries: Vec<Entry>,
     /// The prompt.
     pub prompt: String,
-    /// Whether the terminal is logged in somewhere, or a program is reading it.
+    /// Whether input goes to a remote shell or a running program, instead of the local shell.
     pub is_occupied: bool,
     /// The file for which `kubectl edit` or `vi` is waiting.
     pub edited_file: Option<String>,
-    /// Whether further inputs are ignored.
+    /// Whether the session has reached its size limit, and ignores further inputs.
     pub is_full: bool,
 }
 
@@ -142,7 +144,7 @@ pub struct Entry {
     pub index: usize,
     /// The input after its prompt.
     pub echo: String,
-    /// The input, if a shell has run it as a command with success.
+    /// The command line, if the input was a shell command that succeeded.
     pub command: Option<String>,
     /// What it printed.
     pub output: Rc<str>,
@@ -156,10 +158,10 @@ pub struct Entry {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, strum::Display)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Status {
-    /// With exit code 0, or it is waiting for more input.
+    /// The command exited with code 0, or is waiting for more input.
     #[default]
     Success,
-    /// With another exit code. It may have changed something.
+    /// The command exited with another code. It may still have changed something.
     Failure,
     /// It was still waiting, and was stopped as if by Ctrl-C.
     Interrupted,
@@ -170,14 +172,15 @@ pub enum Status {
 /// How close a cluster is to the goal of a challenge.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Progress {
-    /// Whether each check passes. None does while data is lost.
+    /// Whether each check passes. No check passes while data is lost.
     pub passed: Vec<bool>,
-    /// For each check that fails, which part of it does, if that is known.
+    /// For each check, the reason why it fails, if it fails and gives a reason.
     pub reasons: Vec<Option<String>>,
-    /// Describes the data that is gone: in free play since the last change, and otherwise so that
-    /// the goal is out of reach.
+    /// A description of lost data. In free play, this is data lost by the last change. In a
+    /// challenge, it is data without which the goal cannot be reached.
     pub loss: Option<String>,
-    /// The text of the trap by which every check has been passed.
+    /// If every check passes, but only through a workaround that the challenge lists as a trap, the
+    /// text that says what is wrong with the workaround.
     pub trap: Option<String>,
 }
 
@@ -190,7 +193,7 @@ impl Progress {
             && self.trap.is_none()
     }
 
-    /// Returns whether it is solved, or data is lost.
+    /// Returns whether the challenge is solved, or data is lost.
     #[must_use]
     pub fn is_over(&self) -> bool {
         self.is_solved() || self.loss.is_some()
@@ -229,6 +232,7 @@ pub struct Step {
     pub command: Option<String>,
     /// Lines for a manifest.
     pub yaml: Option<String>,
-    /// How many of the next steps are the alternative to this one.
+    /// The number of following steps that are an alternative to this step, and are skipped after
+    /// it.
     pub skips: usize,
 }
