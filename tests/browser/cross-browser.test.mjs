@@ -112,7 +112,7 @@ test("on a phone, a button of the chapter's demo wraps between Japanese phrases"
   assert.match(lines.join('\n'), /^応答を\n待たずに\n?外す$/);
 });
 
-test('the bet plays, pauses when it is scrolled away, and plays to its end', async tab => {
+test('the figure `unreachable` plays, pauses when it is scrolled away, and plays to its end', async tab => {
   await tab.open('/page/en/node-failure/');
   await tab.waitFor('#unreachable[data-ready]');
   await tab.click('#unreachable .suggested');

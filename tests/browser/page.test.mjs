@@ -70,7 +70,7 @@ for (const [[lang, width], paths] of distribute(pathsWithFigures, [
         const [script, ...others] = requests.sort();
         assert.ok(script.startsWith(`${site().url}/page/site-`), script);
         assert.equal(others[0], script.replace(/\.js$/, '_bg.wasm'));
-        // The front page has a second module, for the bet.
+        // The front page has a second module, for the figure `unreachable`.
         assert.equal(others.length, path ? 1 : 3);
       }
     },

@@ -1,4 +1,4 @@
-//! Checks the dependencies between the crates, as ARCHITECTURE.md draws them.
+//! Checks the dependencies between the crates, which ARCHITECTURE.md describes.
 
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};

@@ -118,7 +118,7 @@ fn shop_view(shop: Shop, inquiry: &Inquiry, context: &Context<Click>) -> Html {
     let (status, lang) = (status(shop), context.lang);
     let (name, order) = (messages::name(shop).text(lang), Click::Order(shop));
     let is_tried = inquiry.has_tried(order);
-    // Both sides of the bet are highlighted, so as not to favor one.
+    // Both choices are highlighted, so that the hint does not give away the answer.
     let suggested = !is_tried && matches!(context.next, Some(Click::Order(_)));
     let answer = if status.is_served() {
         Label::Ordered

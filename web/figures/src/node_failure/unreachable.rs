@@ -241,7 +241,7 @@ impl Picture<'_> {
 
     fn button(&self, action: &'static str, step: UserAction, label: Text) -> Html {
         let click = (self.cluster.failure, step);
-        // Both sides of the bet are highlighted, so as not to favor one.
+        // Both choices are highlighted, so that the hint does not give away the answer.
         let suggested = self
             .context
             .next
