@@ -40,6 +40,8 @@ enum Tier {
     Product,
     /// Only with `--full`.
     Full,
+    /// Never by default, not even with `--full`.
+    ByName,
 }
 
 impl Check {
@@ -97,6 +99,13 @@ impl Check {
             ..self
         }
     }
+
+    const fn by_name_only(self) -> Check {
+        Check {
+            tier: Tier::ByName,
+            ..self
+        }
+    }
 }
 
 /// Checks that run one after another.
@@ -114,7 +123,7 @@ const DIAGNOSIS: &str = "diagnosis";
 
 pub(crate) const TEST: Suite = Suite {
     usage: "test [--full] [demo | diagnosis | CHECK]…\n\n\
-            Without a name, it runs the demo's native and Yew tests, and with --full everything.",
+            Without a name, it runs the demo's native and Yew tests, and with --full all tests.",
     stages: &[
         &[COMPILE],
         &[NATIVE, WEB, CLUSTER, TIMEOUTS],
@@ -255,6 +264,13 @@ const PACKAGES: Lane = &[
         .requires(&[Requirement::CargoDeny])
         .full_only(),
     Check::new("package", "cargo xtask package").full_only(),
+    // This downloads the RustSec database, so its result can change without a commit.
+    Check::new(
+        "advisories",
+        "cargo-deny --all-features --locked check advisories",
+    )
+    .requires(&[Requirement::CargoDeny])
+    .by_name_only(),
 ];
 
 /// Installs and uses each release file.
@@ -304,6 +320,7 @@ impl Suite {
                     Tier::Default => "",
                     Tier::Product => " (only if it or its product is named)",
                     Tier::Full => " (only by name or with --full)",
+                    Tier::ByName => " (only by name)",
                 };
                 let product = check.product.unwrap_or_default();
                 println!("  {:18}{product:11}{}{note}", check.name, check.command);
@@ -369,7 +386,8 @@ impl Suite {
     }
 
     /// Returns the named checks, the checks of the named products, and what they depend on. Without
-    /// a name, these are the checks of [`Tier::Default`], or all if `full` is set.
+    /// a name, returns the checks of [`Tier::Default`] or, if `full` is set, all except those of
+    /// [`Tier::ByName`].
     fn select(&self, names: &[&str], full: bool) -> Result<Vec<&'static str>> {
         let is_named = |check: &Check, name: &str| {
             check.name == name
@@ -384,7 +402,8 @@ impl Suite {
         let mut selected = Vec::new();
         for check in self.checks() {
             let is_selected = match names {
-                [] => full || check.tier == Tier::Default,
+                [] if full => check.tier != Tier::ByName,
+                [] => check.tier == Tier::Default,
                 names => names.iter().any(|name| is_named(check, name)),
             };
             if is_selected {
@@ -589,7 +608,10 @@ mod tests {
     fn the_two_products_have_separate_checks() -> Result<()> {
         let demo = TEST.select(&[DEMO], false)?;
         let diagnosis = TEST.select(&[DIAGNOSIS], false)?;
-        for check in TEST.checks().filter(|check| check.tier != Tier::Full) {
+        for check in TEST
+            .checks()
+            .filter(|check| matches!(check.tier, Tier::Default | Tier::Product))
+        {
             let name = &check.name;
             assert_ne!(demo.contains(name), diagnosis.contains(name), "{name}");
         }
@@ -620,6 +642,13 @@ mod tests {
             assert!(TEST.select(&[], true)?.contains(&name));
             assert!(TEST.select(&[name], false)?.contains(&name));
         }
+        Ok(())
+    }
+
+    #[test]
+    fn advisories_are_checked_only_by_name() -> Result<()> {
+        assert!(!TEST.select(&[], true)?.contains(&"advisories"));
+        assert_eq!(TEST.select(&["advisories"], false)?, ["advisories"]);
         Ok(())
     }
 }
