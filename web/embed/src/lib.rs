@@ -9,7 +9,8 @@ use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::{AppHandle, Renderer, prelude::*};
 
-/// The figures of the enabled bundles. The linker removes the code of all others.
+/// The figures in this WebAssembly module. Each Cargo feature adds one group of figures, called a
+/// bundle. The linker removes the code of all other figures.
 static FIGURES: LazyLock<Vec<Figure>> = LazyLock::new(|| {
     [
         #[cfg(feature = "chapter")]
@@ -26,8 +27,9 @@ static FIGURES: LazyLock<Vec<Figure>> = LazyLock::new(|| {
 
 /// A DOM node that renders a figure, or nothing.
 ///
-/// Yew leaves the listeners of a destroyed app on its node, which leaks both. A mount that is no
-/// longer needed is therefore cleared and reused for the next element.
+/// Yew leaves the listeners of a destroyed app on its node, which leaks the listeners and the node.
+/// A mount that is no longer needed is therefore cleared, and reused for the next `<tsunagu-demo>`
+/// element.
 #[wasm_bindgen]
 pub struct Mount {
     node: Element,

@@ -9,6 +9,10 @@
 //! A figure's *opening* state is its state before the first click, and its *host* is the page or
 //! element that displays it. Below the picture is the *feedback*: a *verdict* on the last click,
 //! and either a *hint* for the next click or the *takeaway* that sums up the figure.
+//!
+//! A *step* is a click or a reset, which the reader can undo. A *discovery* is a behavior that the
+//! figure is meant to show. *Playback* shows the simulated events that led to the result of a
+//! click, one after another.
 
 mod announcement;
 pub(crate) mod clock;
@@ -55,7 +59,8 @@ pub struct Figure {
     pub validate: fn(&str) -> Result<(), LinkError>,
     /// Returns the permalink code of the state before the first click.
     pub opening: fn() -> String,
-    /// Follows the hints from the state in a permalink body, which may be empty.
+    /// Performs each action that the hints suggest, and returns the state after each one. It starts
+    /// from the state in a permalink body, or from the opening state if the body is empty.
     #[cfg(not(target_arch = "wasm32"))]
     pub hints: fn(&str) -> Vec<HintStep>,
     #[cfg(test)]
@@ -67,7 +72,8 @@ pub struct Figure {
 pub struct HintStep {
     /// The permalink code of the state.
     pub code: String,
-    /// The `data-outcome` of the figure.
+    /// `ok`, the slug of the rule that rejected the last click, or a figure-specific slug. The
+    /// figure renders it as `data-outcome`.
     pub outcome: &'static str,
 }
 
@@ -121,7 +127,7 @@ pub struct FigureProps {
     /// Whether the reader's discoveries survive a reload.
     #[prop_or_default]
     pub saves_progress: bool,
-    /// Called for each event.
+    /// Called with each [`FigureEvent`] that the figure reports.
     #[prop_or_default]
     pub on_event: Callback<FigureEvent>,
     /// Called with the permalink code of the displayed state whenever it changes, including during
@@ -188,15 +194,15 @@ pub struct FigureViewProps {
     /// A permalink code, or an empty string.
     #[prop_or_default]
     pub state: AttrValue,
-    /// See [`FigureProps::lang`].
+    /// The display language.
     pub lang: Lang,
-    /// See [`FigureProps::full`].
+    /// Whether to show the undo, redo and permalink controls. See [`FigureProps::full`].
     #[prop_or(true)]
     pub full: bool,
-    /// See [`FigureProps::on_event`].
+    /// Called with each [`FigureEvent`] that the figure reports.
     #[prop_or_default]
     pub on_event: Callback<FigureEvent>,
-    /// See [`FigureProps::on_show`].
+    /// Called with the permalink code of the displayed state whenever it changes.
     #[prop_or_default]
     pub on_show: Callback<AttrValue>,
 }

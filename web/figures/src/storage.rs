@@ -1,5 +1,8 @@
 //! The shared parts of the figures that draw a volume and its nodes: the file on the volume, the
 //! line to a node, and the motion along it.
+//!
+//! The file is a list of food *orders*, to which pods append lines. The motion consists of
+//! [`Cue`]s, which are single animations. Many of them move a small marker, called a [`Token`].
 
 use crate::description::Description;
 use crate::figure::clock::{BEAT, Clock};
@@ -8,7 +11,7 @@ use tsunagu_i18n::{Lang, texts};
 use tsunagu_ui::components::{File, Icon, Shape, Writer};
 use yew::prelude::*;
 
-/// The color and the name of a line's writer.
+/// A pod that writes to the file: the color in which its text is drawn, and its name.
 type Author = (Writer, String);
 
 texts! {
@@ -35,7 +38,7 @@ pub(crate) struct Orders {
 }
 
 impl Orders {
-    /// Returns the file that the pod `web` has written before a figure opens.
+    /// Returns a file with three orders that the pod `web` wrote before the figure opened.
     pub(crate) fn saved() -> Orders {
         let mut orders = Orders::default();
         (0..3).for_each(|_| orders.write(Writer(0), "web"));
@@ -78,7 +81,8 @@ impl Orders {
     }
 }
 
-/// Returns the cues that strike out the lines on a disk, one after another from `start`.
+/// Returns the cues that strike out the lines of a file one after another, beginning at `start`
+/// milliseconds. `disk` is the CSS selector of the disk that shows the file.
 pub(crate) fn strike_out(start: u32, disk: &str) -> Vec<Cue> {
     const INTERVAL: u32 = 400;
     let intact = r#""color":"var(--tsunagu-pod)","textDecorationColor":"transparent""#;
@@ -89,7 +93,8 @@ pub(crate) fn strike_out(start: u32, disk: &str) -> Vec<Cue> {
     (0..File::VISIBLE_LINES as u32).map(strike).collect()
 }
 
-/// Returns the color of a pod whose name ends with a number that counts from 1.
+/// Returns the color for a pod, chosen by the number at the end of its name. `web-1` gets the first
+/// color, as does a name without a number.
 pub(crate) fn writer_of(pod: &str) -> Writer {
     let number = pod.rsplit('-').next().and_then(|it| it.parse().ok());
     Writer(number.map_or(0, |number: usize| number.saturating_sub(1)))
@@ -128,8 +133,8 @@ pub(crate) struct Line {
     pub(crate) from: Column,
     /// The position of the node.
     pub(crate) to: Column,
-    /// `attached`, `blocked` by a rejected attach, or `stale` while a pod may still use a volume
-    /// that was force detached. Without a state, the line is invisible.
+    /// The CSS class of the line: `attached`, `blocked` after a rejected attach, or `stale` while a
+    /// pod may still use a volume that was force detached. With `None`, the line is invisible.
     pub(crate) state: Option<&'static str>,
     /// Why the last operation on this node was rejected, in a few words.
     pub(crate) refusal: Option<String>,
@@ -162,8 +167,8 @@ impl Line {
     }
 }
 
-/// Builds the cues for one diagram. Each step starts when the token of the previous step has
-/// arrived.
+/// Builds the animation of one diagram as a sequence of steps, such as an attach and then a write.
+/// Each step starts when the token of the previous step has arrived.
 pub(crate) struct Script {
     /// The selector of the diagram.
     scope: String,
@@ -183,10 +188,11 @@ impl Script {
         }
     }
 
-    /// Creates the script for a clock's current event, in a diagram with two nodes. `attached` is
-    /// `[before, after]` the event, and each says whether the volume is attached to the left and
-    /// the right node. Until the next event, the data of each writer reaches the disk at the end of
-    /// every [`BEAT`].
+    /// Creates the script for a clock's current event, in a diagram with two nodes.
+    ///
+    /// `attached` says whether the volume is attached to the `[left, right]` node, first before the
+    /// event and then after it. `writers` has the node and the name of each pod that is writing.
+    /// Until the next event, their data reaches the disk at the end of every [`BEAT`].
     pub(crate) fn playback(
         scope: String,
         clock: &Clock,
@@ -238,14 +244,16 @@ impl Script {
         self.travel(&self.route(node, None), Token::Request, Direction::Backward);
     }
 
-    /// A pod is drawn as waiting until this point, and then as running.
+    /// Keeps a pod drawn as waiting until the previous step has ended, and then draws it as
+    /// running.
     pub(crate) fn start(&mut self, pod: &str) {
         let waiting = r#""color":"var(--tsunagu-text-muted)","borderStyle":"dashed""#;
         self.change(&format!("[data-pod='{pod}']"), waiting);
         self.appear(&format!("[data-pod='{pod}'] .icon"));
     }
 
-    /// These pods send data to the volume at the same time, and the file gains `lines`.
+    /// These pods send data to the volume at the same time, and then the last `lines` lines of the
+    /// file appear.
     pub(crate) fn write(&mut self, pods: &[(Column, &str)], lines: usize) {
         let start = self.now;
         for &(node, pod) in pods {
@@ -270,7 +278,7 @@ impl Script {
         );
     }
 
-    /// Makes the matching elements appear now.
+    /// Hides the matching elements until the previous step has ended.
     fn appear(&mut self, selector: &str) {
         self.cues.push(Cue::appear(self.now, self.select(selector)));
     }

@@ -33,7 +33,7 @@ macro_rules! scene {
     };
 }
 
-/// The chapter's demo, with every control.
+/// The demo from the book chapter "CSI and volumes", with every control.
 pub const FIGURE: Figure = scene!(Full);
 /// A PVC gets a volume.
 pub const PROVISION: Figure = scene!(Provision);
@@ -73,7 +73,7 @@ impl State for Session {
         Session::parse_permalink(self.scene(), body)
     }
 
-    /// As in the book, Reset keeps the settings.
+    /// Restarts the scene but keeps the settings, as the demo in the book chapter does.
     fn reset(&self, _opening: &Session) -> Session {
         Session::replay(self.scene(), self.cluster().settings, [])
     }
@@ -155,7 +155,7 @@ impl State for Session {
     }
 }
 
-/// Returns the result of the last click in each cluster.
+/// Returns, for each cluster, the text that explains the result of the last click.
 fn verdicts(session: &Session, lang: Lang) -> Vec<VerdictProps> {
     let verdicts = session.clusters().iter().map(|cluster| {
         verdict_props(

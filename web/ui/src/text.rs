@@ -10,7 +10,8 @@ pub fn inline_code(text: &str) -> Html {
     inline_code_with(text, |_| None)
 }
 
-/// Like [`inline_code`], but `replace` can render a span of code differently.
+/// Like [`inline_code`], but calls `replace` with the text of each span of code. If it returns
+/// `Some`, that HTML is rendered instead of the `<code>` element.
 pub fn inline_code_with(text: &str, replace: impl Fn(&str) -> Option<Html>) -> Html {
     let span = |(index, span): (usize, &str)| {
         if index % 2 == 1 {
@@ -70,8 +71,9 @@ pub fn with_word_breaks(label: &str) -> Html {
     }
 }
 
-/// A Japanese phrase ends with its particles and inflections, which are written in hiragana.
-/// Punctuation stays with the phrase before it.
+/// Returns whether a label may wrap between two characters: at a capital letter in a CamelCase
+/// name, or after a Japanese phrase. Such a phrase ends with its particles and inflections, which
+/// are written in hiragana. Punctuation stays with the phrase before it.
 fn is_word_boundary(before: char, after: char) -> bool {
     let is_hiragana = |character| matches!(character, 'ぁ'..='ん');
     let is_camel_case = before.is_ascii_lowercase() && after.is_ascii_uppercase();

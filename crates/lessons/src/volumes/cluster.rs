@@ -1,4 +1,7 @@
 //! One cluster of a figure: the volume simulator, and the pods that wait for the volume.
+//!
+//! A *step* is one simulator command with its outcome. One action of the reader can take several
+//! steps. A pod is *unconfirmed* if it may still be running after a force detach.
 
 use super::demo::{History, NODE_A, NODE_B, Setting, Settings, UserAction, latest_claim};
 use super::scene::Scene;
@@ -27,8 +30,9 @@ pub struct Cluster {
     pub history: History,
     /// The pods that exist but do not mount the volume yet, oldest first. [`Scene::Full`] has none.
     pub waiting: Vec<PodRef>,
-    /// Each pod that has mounted the volume, oldest first. The second name is one of the
-    /// [`rival_writers`](Volume::rival_writers) at the time of the mount, if there were any.
+    /// Each pod that has mounted the volume, oldest first. If the pod corrupted the data by writing
+    /// at the same time as a pod on another node, it is paired with the name of that pod (see
+    /// [`Volume::rival_writers`]).
     pub mounts: Vec<(Name, Option<Name>)>,
     /// The number of pods that have been created, so that no name is used twice.
     created: usize,
@@ -161,9 +165,9 @@ impl Cluster {
         }
     }
 
-    /// Returns the rule that a real cluster would report for a pod with this rejection. A pod is
-    /// scheduled before the attach, and the attach comes before the mount, so the cause can be an
-    /// earlier stage than the rejected one.
+    /// Returns the rule that a real cluster would report for a pod with this rejection. Kubernetes
+    /// schedules a pod, attaches its volume and then mounts it, and stops at the first failure. A
+    /// rejected mount is therefore reported as a failed attach if the attach would fail too.
     pub(super) fn root_cause(&self, rejection: &Rejection) -> Rule {
         let obstacle = match *rejection {
             Rejection::NotAttachedToNode { node, .. } => self.attach_rejection(node),

@@ -35,11 +35,11 @@ pub struct Settings {
 /// A value that the reader can select for one field of [`Settings`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Setting {
-    /// See [`Settings::mode`].
+    /// The PVC's access mode.
     Mode(AccessMode),
-    /// See [`Settings::zones`].
+    /// Whether the nodes are in two different zones.
     Zones(bool),
-    /// See [`Settings::binding`].
+    /// The binding mode of the StorageClass.
     Binding(VolumeBindingMode),
 }
 
@@ -126,7 +126,7 @@ impl Settings {
         (world, ClaimId::from_index(0))
     }
 
-    /// Returns the cluster and the PVC as the initial state of a timeline.
+    /// Returns the initial state of a [`History`]: the two nodes, the StorageClass and the PVC.
     #[must_use]
     pub fn initial_state(self) -> InitialState {
         self.cluster([Command::CreateClaim(self.claim())].into())
@@ -159,8 +159,8 @@ impl Settings {
         }
     }
 
-    /// Returns the name of the StorageClass, which is also the name of its driver. A block disk
-    /// cannot be ReadWriteMany.
+    /// Returns the name of the StorageClass, which is also the name of its driver: `nfs` for
+    /// ReadWriteMany, which a block disk does not support, and otherwise `disk`.
     fn class_name(self) -> Name {
         Name::new_unchecked(match self.mode {
             AccessMode::ReadWriteMany => "nfs",

@@ -19,7 +19,7 @@ pub enum Scene {
     /// The same actions in two clusters, one for each binding mode. node-a is full, so a pod can
     /// only be scheduled on node-b.
     Zones,
-    /// The chapter's demo, with every control and setting.
+    /// The demo from the book chapter "CSI and volumes", with every control and setting.
     Full,
 }
 

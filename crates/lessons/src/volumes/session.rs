@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 use tsunagu_model::Step;
 use tsunagu_model::volume::VolumeBindingMode;
 
-/// A scene after the reader's actions.
+/// The state of one figure: the reader's actions, and the clusters that result from them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Session {
     actions: Vec<UserAction>,
@@ -17,14 +17,14 @@ pub struct Session {
 }
 
 impl Session {
-    /// Returns a scene before the first action.
+    /// Returns the state of a scene before the reader's first action.
     #[must_use]
     pub fn opening(scene: Scene) -> Session {
         Session::replay(scene, Settings::default(), [])
     }
 
-    /// Returns a scene after these actions. [`Scene::Zones`] sets the zones and the binding modes
-    /// itself.
+    /// Returns the state of a scene after these actions. [`Scene::Zones`] ignores the zones and the
+    /// binding mode in `settings`, because it always compares both binding modes in two zones.
     #[must_use]
     pub fn replay(
         scene: Scene,
@@ -60,8 +60,8 @@ impl Session {
         }
     }
 
-    /// Changes a setting, and restarts with a new PVC, as the chapter's demo does. In Kubernetes
-    /// too, a volume keeps the access mode and the zone that it was provisioned with.
+    /// Changes a setting, and restarts with a new PVC, as the demo in the book chapter does. In
+    /// Kubernetes too, a volume keeps the access mode and the zone that it was provisioned with.
     pub fn choose(&mut self, setting: Setting) {
         *self = Session::replay(self.scene(), self.cluster().settings.with(setting), []);
         for cluster in &mut self.clusters {

@@ -1,8 +1,8 @@
 //! The text of the figures of the `volumes` lesson.
 //!
 //! [`verdict()`] chooses the two sentences below a picture from the table in `messages`, and
-//! `names` fills in their placeholders. The chapter's demo takes its Japanese text from the
-//! `chapter` module.
+//! `names` fills in their placeholders. [The chapter's demo](super::Scene::Full) takes its Japanese
+//! text from the `chapter` module.
 
 mod chapter;
 mod hint;

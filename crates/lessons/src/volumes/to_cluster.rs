@@ -1,8 +1,9 @@
-//! Converts a state of a `volumes` figure into a full cluster, in which controllers perform the
-//! figure's manual steps.
+//! Converts a state of a `volumes` figure into a state of the `cluster` simulator, in which
+//! controllers perform the figure's manual steps.
 //!
-//! The cluster has the same PVC, PV, attachments and pods, including the waiting pods. It has no
-//! unconfirmed pods, because Kubernetes no longer knows about them.
+//! The cluster has the same PVC, PV, attachments and pods, including the waiting pods. It omits the
+//! pods that may still be running after a force detach, because Kubernetes no longer knows about
+//! them.
 
 use super::{Cluster, NODE_A, Scene, latest_claim};
 use alloc::vec::Vec;
@@ -55,8 +56,8 @@ pub fn convert(figure: &Cluster) -> (World, Vec<Event>) {
     (builder.world, builder.events)
 }
 
-/// Returns the pod that a rejected attach or mount was meant for. The chapter's demo does not draw
-/// this pod, but a cluster attaches and mounts a volume only for a pod.
+/// Returns a pod for the attach or mount that was just rejected in [`Scene::Full`], if any. That
+/// scene draws no such pod, but Kubernetes attaches and mounts a volume only for a pod.
 #[must_use]
 pub fn implied_pod(figure: &Cluster) -> Option<PodRef> {
     let step = figure

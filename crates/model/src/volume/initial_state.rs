@@ -1,4 +1,4 @@
-//! The initial state of a timeline.
+//! The initial state of a [`Timeline`](crate::Timeline), which is a model with its command history.
 
 use super::command::Command;
 use super::spec::{Node, StorageClass};
@@ -6,8 +6,8 @@ use super::world::{DuplicateName, World, check_unique_names};
 use crate::{Model, Start};
 use alloc::vec::Vec;
 
-/// The StorageClasses, nodes and setup commands from which a timeline builds its first [`World`].
-/// The setup commands are not steps of the timeline, so they cannot be undone.
+/// The StorageClasses, nodes and setup commands from which a [`Timeline`](crate::Timeline) builds
+/// its first [`World`]. The setup commands are not steps of the timeline, so they cannot be undone.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct InitialState {
     pub(crate) classes: Vec<StorageClass>,

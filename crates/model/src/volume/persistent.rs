@@ -1,4 +1,7 @@
 //! PersistentVolumes, their attachments and their mounts.
+//!
+//! A pod is *unconfirmed* if it may still be writing after a force detach (see
+//! [`Volume::unconfirmed`]).
 
 use super::spec::{AccessMode, ClaimId, ClassId, ReclaimPolicy};
 use crate::id::ids;
@@ -60,8 +63,8 @@ pub enum VolumePhase {
 pub struct Attachment {
     /// The node.
     pub node: NodeId,
-    /// The pods on the node that have the volume mounted, in natural order. In this model, a pod is
-    /// just a name on a node.
+    /// The pods on the node that have the volume mounted, sorted by name (`web-2` before `web-10`).
+    /// In this model, a pod is just a name on a node.
     pub pods: Vec<Name>,
 }
 

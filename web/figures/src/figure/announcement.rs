@@ -6,10 +6,11 @@ use tsunagu_i18n::Lang;
 use tsunagu_ui::Label;
 
 /// Returns the feedback of a figure as one text: what happened, why, and then the `hint` or the
-/// takeaway.
+/// takeaway that sums up the figure.
 ///
-/// During playback, events follow each other faster than their full text can be spoken. The events
-/// before the result are therefore announced without their reasons.
+/// While a [`Clock`](super::Clock) plays back the events that led to a result, they follow each
+/// other faster than their full text can be spoken. The events before the result are therefore
+/// announced without their reasons.
 pub(super) fn announcement<S: State>(
     demo: &Demo<S>,
     view: &View,

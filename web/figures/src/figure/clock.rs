@@ -12,7 +12,7 @@
 use std::ops::Range;
 use tsunagu_model::time::Millis;
 
-/// The playback time between two lines that a pod writes to its file, in milliseconds.
+/// One *beat*: the playback time between two lines that a pod writes to its file, in milliseconds.
 pub(crate) const BEAT: u32 = 600;
 
 /// The events of a simulation, and how far their playback has come. A *position* is in milliseconds
@@ -52,8 +52,8 @@ impl Clock {
         }
     }
 
-    /// Sets the event that reveals the result, which is the last one by default. See
-    /// [`Clock::is_settled`].
+    /// Sets the index of the event that reveals the result of the last click. By default, it is the
+    /// last event. See [`Clock::is_settled`].
     pub(crate) const fn settling_on(mut self, event: usize) -> Clock {
         self.result = event;
         self
@@ -68,8 +68,8 @@ impl Clock {
         self
     }
 
-    /// Adds a tail of three beats in which the pods keep writing. It is short, so that earlier
-    /// lines of the file stay visible on the disk.
+    /// Extends playback after the last event by three [`BEAT`]s, in which the pods keep writing.
+    /// The extension is short, so that earlier lines of the file stay visible on the disk.
     pub(crate) fn with_last_writes(self) -> Clock {
         self.with_tail(Millis::secs(3), 3 * BEAT)
     }

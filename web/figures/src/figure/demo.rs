@@ -11,6 +11,9 @@
 //! [`State::restart_hint`]). It does so only right after a step that made a new discovery, or when
 //! the figure opens in a state that shows one. Otherwise there is no hint, so a reader who keeps
 //! exploring is not asked to reset again.
+//!
+//! The [parent module](super) defines *step*, *playback*, *takeaway*, and a permalink's *code* and
+//! *body*.
 
 use super::clock::Clock;
 use super::hint::Hint;
@@ -49,7 +52,8 @@ pub(crate) struct Demo<S: State> {
     pub(super) no_effect: Option<Label>,
     /// The last step, if it was a click.
     last_click: Option<S::Click>,
-    /// Whether `last_click` is part of the last undo step, so that the next click may continue it.
+    /// Whether `last_click` belongs to the latest undo step. If so, further moves of the same
+    /// slider are merged into that step.
     is_step_open: bool,
     opening: Rc<S>,
     past: Vec<AttrValue>,
@@ -143,7 +147,7 @@ impl<S: State> Demo<S> {
         self.is_complete() && !self.is_result_pending
     }
 
-    /// Returns the cues to play, and how many milliseconds of them have passed.
+    /// Returns the animations to play, and how many milliseconds of them have already passed.
     pub(super) fn motion(&self) -> (Vec<Cue>, u32) {
         match self.clock.as_ref().filter(|_| self.has_played) {
             Some(clock) if !clock.is_over() => (self.state.motion(Some(clock)), clock.position()),

@@ -19,8 +19,8 @@ const MIN_DISTANCE: i32 = 6;
 /// How far from a target a drop still counts, in pixels.
 const REACH: f64 = 32.0;
 
-/// Returns the `pointerdown` handler of a figure. `ondrop` gets the values of `data-drag` and
-/// `data-drop`.
+/// Returns the `pointerdown` handler of a figure. `ondrop` gets the `data-drag` of the dragged
+/// element and the `data-drop` of its target.
 #[hook]
 pub(super) fn use_drag(ondrop: Callback<(String, String)>) -> Callback<PointerEvent> {
     let current = use_mut_ref(|| None);

@@ -1,4 +1,5 @@
-//! Keeps the feedback on a click in view on a phone.
+//! Keeps the *feedback* on a click in view on a phone. The feedback is the text below the picture:
+//! the verdict, which explains the result, and the hint for the next click.
 //!
 //! A figure scrolls in from the bottom of the screen, and the reader often taps before its feedback
 //! is visible. Scrolling the page would move the control from under the finger. So the feedback is
@@ -14,7 +15,8 @@ use yew::prelude::*;
 /// The attribute that makes `figure.css` draw the feedback above the figure.
 const RAISED: &str = "data-raised";
 
-/// Raises the `feedback` of a figure after each of the reader's `actions`, if it is below the screen.
+/// Draws the `feedback` element above its figure if it is below the viewport. This is checked
+/// whenever `actions`, the number of the reader's actions, changes.
 #[hook]
 pub(super) fn use_feedback_in_view(feedback: NodeRef, actions: usize) {
     use_effect_with(actions, move |&actions| {
@@ -31,7 +33,8 @@ struct Raised {
 }
 
 impl Raised {
-    /// Returns `None` if the verdict is on the screen already, or there is no room above the figure.
+    /// Moves the feedback above its figure. Returns `None` if the screen is wider than a phone's,
+    /// the verdict is not below the viewport, or there is no room above the figure.
     fn if_below_screen(feedback: HtmlElement) -> Option<Raised> {
         if !matches_media("(max-width: 37.5em)") {
             return None;

@@ -1,4 +1,6 @@
 //! The component around every figure: its title, its toolbar, its feedback and its motion.
+//!
+//! The [parent module](super) defines *feedback*, *verdict* and *host*.
 
 use super::announcement::announcement;
 use super::demo::Demo;

@@ -10,11 +10,12 @@ texts! {
     }
 }
 
-/// The next action toward a discovery, in a figure whose controls send clicks of type `C`.
+/// The next action toward a [discovery](super::State::Discovery), in a figure whose controls send
+/// clicks of type `C`.
 pub(crate) struct Hint<C> {
     pub(crate) action: Action<C>,
-    /// A sentence or two, written for this step. The last quoted phrase must be the control's
-    /// label. The text asks a question only if the reader could guess the answer.
+    /// A sentence or two that suggest `action`. The last quoted phrase must be the label of the
+    /// control to click. The text asks a question only if the reader could guess the answer.
     pub(crate) text: String,
 }
 

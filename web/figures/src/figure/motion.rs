@@ -4,6 +4,9 @@
 //! selector. The DOM always has the final state, and the cues are played on top of it from the next
 //! frame. A click therefore never waits for them, and nothing is lost when they are skipped: under
 //! `prefers-reduced-motion`, on the next click, or once the figure is off screen.
+//!
+//! A *token* is a small marker that moves across the picture, for example to show a request on its
+//! way to a node. Its *route* is the list of elements that it passes through.
 
 use gloo::utils::{document, window};
 use js_sys::{Array, JSON};
@@ -13,8 +16,8 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};
 use yew::prelude::*;
 
-/// One animation. Times are in milliseconds since the click or, during playback, since the start of
-/// the clock.
+/// One animation. Times are in milliseconds since the click or, while a figure plays back simulated
+/// events, since the first event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cue {
     pub(crate) start: u32,
@@ -25,8 +28,8 @@ pub struct Cue {
 /// What a [`Cue`] does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Effect {
-    /// A *token*, which is a small moving marker, passes through the centers of all elements that
-    /// match the selectors, in order. Nothing happens if fewer than two elements match.
+    /// A token passes through the centers of all elements that match the selectors in `route`, in
+    /// order. Nothing happens if fewer than two elements match.
     Travel {
         token: Token,
         route: Vec<String>,
@@ -41,7 +44,7 @@ pub(crate) enum Effect {
     },
 }
 
-/// What a token stands for. Each has its own shape and color.
+/// The kind of a marker that moves across the picture. Each kind has its own shape and color.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Token {
     /// A request, such as an attach.
@@ -52,7 +55,7 @@ pub enum Token {
     Data,
     /// An acknowledgment.
     Reply,
-    /// A pod that changes its owner.
+    /// A pod that is taken from a pool and assigned to a user.
     Pod,
 }
 
@@ -68,7 +71,7 @@ pub enum Direction {
 }
 
 impl Cue {
-    /// The part of a bounce that is spent on the way to the obstacle, in percent.
+    /// The percentage of a [`Direction::Bounce`] cue's duration after which the token turns back.
     const BOUNCE_AT: u32 = 65;
 
     /// Sends a token through the elements that match the CSS selectors in `route`.
@@ -124,8 +127,8 @@ impl Cue {
     }
 }
 
-/// Adds cues that hide the feedback and the outline of the suggested control until the last change
-/// to the picture. The announcement for screen readers is not delayed.
+/// Adds cues that hide the text below the picture and the outline of the suggested control until
+/// the last change to the picture. The announcement for screen readers is not delayed.
 pub(crate) fn with_feedback_last(mut cues: Vec<Cue>) -> Vec<Cue> {
     if let Some(end) = cues.iter().filter_map(Cue::change).max() {
         cues.extend([
@@ -163,7 +166,8 @@ pub struct MotionProps {
     pub is_paused: bool,
 }
 
-/// The layer that covers a figure and holds its tokens. It must be a child of the figure's root.
+/// Plays [`Cue`]s, and renders the layer over a figure in which their tokens move. It must be a
+/// child of the figure's root element.
 #[component]
 pub fn Motion(props: &MotionProps) -> Html {
     let layer = use_node_ref();
@@ -208,7 +212,7 @@ pub fn prefers_reduced_motion() -> bool {
 /// Cues that are about to play, or playing. Dropping this stops them.
 struct Run {
     animator: Rc<Animator>,
-    /// The ID of the frame that the cues start in, and its callback.
+    /// The ID and the callback of the `requestAnimationFrame` request that starts the cues.
     frame: Option<(i32, Closure<dyn FnMut()>)>,
 }
 
@@ -323,7 +327,8 @@ impl Animator {
         nodes.iter().map(JsCast::unchecked_into).collect()
     }
 
-    /// Returns the points of a cue's route, in pixels from the layer's top left corner.
+    /// Returns the points of a cue's route, in pixels from the top left corner of the [`Motion`]
+    /// layer.
     fn measure(&self, cue: &Cue) -> Vec<Point> {
         let Effect::Travel { route, .. } = &cue.effect else {
             return Vec::new();

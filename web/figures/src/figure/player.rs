@@ -1,4 +1,4 @@
-//! Runs the clock of a figure.
+//! Runs a figure's [`Clock`], which plays back simulated events, and renders its controls.
 
 use super::clock::Clock;
 use super::motion::ViewportObserver;
@@ -21,7 +21,7 @@ use yew::prelude::*;
 const MAX_FRAME: u32 = 250;
 
 texts! {
-    /// The simulated time.
+    /// The labels for the elapsed simulated time and the playback speed.
     enum TimeText {
         Elapsed: "経過時間 {time}", "Elapsed: {time}";
         Seconds: "{seconds} 秒", "{seconds} s";
@@ -34,7 +34,7 @@ pub(super) struct PlayerProps {
     pub(super) lang: Lang,
     pub(super) clock: Clock,
     pub(super) is_playing: bool,
-    /// Whether there is a button for the next event.
+    /// Whether to show the button that skips to the next event.
     pub(super) can_step: bool,
     /// Whether to highlight the button for the next event.
     pub(super) suggested: bool,
@@ -43,10 +43,10 @@ pub(super) struct PlayerProps {
     pub(super) dispatch: Callback<Playback>,
 }
 
-/// The controls of a clock. It advances the clock on each frame while it plays, and pauses it once
-/// the figure is off screen or its tab is hidden.
+/// The playback controls of a [`Clock`]. This component advances the clock on each frame during
+/// playback, and pauses it once the figure is off screen or its tab is hidden.
 ///
-/// It has no slider, which would be a second time axis in the figures that draw one.
+/// There is no slider for seeking, because some figures already draw a time axis.
 #[component]
 pub(super) fn Player(props: &PlayerProps) -> Html {
     let PlayerProps {
@@ -133,7 +133,7 @@ impl FrameLoop {
         frames
     }
 
-    /// `previous` is the timestamp of the last frame, if there was one.
+    /// Requests the next animation frame. `previous` is the timestamp of the last frame, if any.
     fn request_frame(self: &Rc<Self>, previous: Option<u64>) {
         let frames = Rc::downgrade(self);
         let frame = request_animation_frame(move |now| {
@@ -148,7 +148,7 @@ impl FrameLoop {
     }
 }
 
-/// Formats the current time, with tenths of a second if everything takes under a minute.
+/// Formats the elapsed simulated time, with tenths of a second if the clock ends within a minute.
 fn elapsed(clock: &Clock, lang: Lang) -> String {
     let time = if clock.end() < Millis::minutes(1) {
         let seconds = format_seconds(clock.now());

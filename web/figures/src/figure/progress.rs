@@ -1,9 +1,10 @@
-//! Keeps a reader's discoveries in `sessionStorage`, so that they survive a reload but a later
-//! visit starts with the first hint. If the storage is blocked, nothing is kept.
+//! Keeps a reader's [discoveries](super::State::Discovery) in `sessionStorage`, so that they
+//! survive a reload but a later visit starts with the first hint. If the storage is blocked,
+//! nothing is kept.
 
 use web_sys::Storage;
 
-/// Returns the storage, and the key of a figure in it.
+/// Returns `sessionStorage`, and the key under which it holds the discoveries of a figure.
 fn slot(slug: &str) -> Option<(Storage, String)> {
     // Figures are also rendered at build time.
     let window = cfg!(target_arch = "wasm32").then(gloo::utils::window)?;

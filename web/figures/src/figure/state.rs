@@ -1,4 +1,6 @@
 //! What each figure implements, and the actions that the reader takes on it.
+//!
+//! The [parent module](super) defines the terms, such as *step*, *host*, *discovery* and *verdict*.
 
 use super::clock::Clock;
 use super::hint::Hint;
@@ -17,7 +19,8 @@ pub(crate) enum Tool {
     Reset,
 }
 
-/// A movement of the clock. It is not a step: it cannot be undone, and the host is not told.
+/// A command for the figure's [`Clock`], which plays back simulated events. Unlike a click, it
+/// cannot be undone, and is not reported as a [`FigureEvent`](super::FigureEvent).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Playback {
     /// Plays the events that led from the last click to its result.
@@ -50,8 +53,9 @@ pub(crate) trait State: Clone + 'static {
     /// Whether a discovery still counts when the state no longer shows it, such as after a reset.
     const KEEPS_DISCOVERIES: bool = true;
 
-    /// Whether the figure is a running system, in which a click happens at the time on the clock.
-    /// Its clock runs with reduced motion too, and has no button that skips to the next event.
+    /// Whether the figure simulates a running system, in which a click takes effect at the current
+    /// time of the [`Clock`]. Such a clock runs even under `prefers-reduced-motion`, and has no
+    /// button that skips to the next event.
     const IS_LIVE: bool = false;
 
     /// The buttons of the toolbar, unless the figure [is small](State::is_small).
@@ -73,7 +77,8 @@ pub(crate) trait State: Clone + 'static {
         opening.clone()
     }
 
-    /// Applies a click, including everything that follows from it in time.
+    /// Applies a click, and computes all of its consequences at once, even those that take
+    /// simulated time.
     fn apply(&mut self, click: Self::Click);
 
     /// Returns whether a click moves a slider. Consecutive moves of one slider are one undo step.
@@ -94,8 +99,8 @@ pub(crate) trait State: Clone + 'static {
         false
     }
 
-    /// Returns whether this state demonstrates a discovery. A result does not count under settings
-    /// in which it would not teach the intended point.
+    /// Returns whether this state demonstrates a discovery. It should return `false` if the
+    /// expected result occurred, but under settings in which it does not teach the intended point.
     fn shows(&self, discovery: Self::Discovery) -> bool;
 
     /// Returns the next action toward a discovery that this state does not show, or `None` if the
@@ -120,17 +125,19 @@ pub(crate) trait State: Clone + 'static {
         None
     }
 
-    /// Returns the event from which to play after this click, or `None` to show its result at once.
+    /// Returns the index of the [`Clock`] event at which playback starts after this click, or
+    /// `None` to show the result of the click at once.
     fn plays_from(&self, _click: &Self::Click) -> Option<usize> {
         Some(0)
     }
 
-    /// Goes to an event of the clock. Only a figure whose permalink holds the time needs this; the
-    /// others draw from [`Context::clock`].
+    /// Moves the state to the [`Clock`] event with this index during playback. Only a figure whose
+    /// permalink includes the playback position needs this. Other figures read the position from
+    /// [`Context::clock`] when they render.
     fn seek(&mut self, _event: usize) {}
 
     /// Returns the animation of the last click or, during playback, of the clock's current event.
-    /// During playback, the times of the cues are positions of the clock.
+    /// During playback, cues are timed in milliseconds since the clock's first event.
     fn motion(&self, _playback: Option<&Clock>) -> Vec<Cue> {
         Vec::new()
     }
@@ -144,7 +151,8 @@ pub(crate) struct Context<C> {
     pub(crate) lang: Lang,
     /// The click whose control is highlighted as the suggestion.
     pub(crate) next: Option<C>,
-    /// The same callback in every render.
+    /// Called with the click when the reader uses a control. It is the same callback in every
+    /// render.
     pub(crate) on_click: Callback<C>,
     /// How far the playback of [`State::clock`] has come.
     pub(crate) clock: Option<Clock>,
@@ -161,7 +169,8 @@ pub(crate) struct View {
     /// would move. Put a control below what it changes, so that the change is on screen whenever
     /// the control is.
     pub(crate) body: Html,
-    /// The result of the last click. A figure that compares clusters has one for each.
+    /// The texts that explain the result of the last click. A figure that compares clusters has one
+    /// for each cluster.
     pub(crate) verdicts: Vec<VerdictProps>,
     /// A few lines of terminal output that support the verdicts, if any. A command starts with `$`.
     pub(crate) evidence: Option<String>,

@@ -1,5 +1,7 @@
 //! Explores the states of a figure, and writes a script of what a reader sees by following its
 //! hints.
+//!
+//! The [parent module](super) defines *discovery*, *verdict* and *opening* state.
 
 use super::{Action, Context, Demo, State, View};
 use crate::prerender::render;
@@ -45,8 +47,8 @@ pub(crate) fn reachable<S: State, K: Hash + Eq>(
     states
 }
 
-/// Asserts that each hint of a state outlines a control that is drawn, and that following the hints
-/// reaches the discovery.
+/// Asserts, for each discovery with a hint in `start`, that the suggested control is drawn and
+/// outlined, and that following the hints reaches the discovery.
 fn assert_hints_reach_discoveries<S: State>(start: &S) {
     const MAX_CLICKS: usize = 12;
     let next_click = |state: &S, goal| match state.hint(goal, Lang::En)?.action {
@@ -96,8 +98,8 @@ pub(crate) fn view<S: State>(state: &S, next: Option<S::Click>, lang: Lang) -> V
     })
 }
 
-/// Returns each verdict as lines: the tone of its icon in brackets with its sentence, and then its
-/// reason.
+/// Formats verdicts as plain text. Each has a line `[tone] summary`, followed by an indented line
+/// with its reason, if any.
 pub(crate) fn verdict_text(verdicts: &[VerdictProps]) -> String {
     let mut text = String::new();
     for verdict in verdicts {

@@ -1,4 +1,8 @@
 //! The discoveries of each scene, and the hints that lead to them.
+//!
+//! A [`Discovery`] is a behavior that a scene is meant to show. It is *reachable* if the reader can
+//! make it without undoing anything. "The chapter" is the book chapter whose demo [`Scene::Full`]
+//! reproduces.
 
 use super::Click;
 use crate::figure::Hint;
@@ -167,8 +171,8 @@ fn is_reachable(cluster: &Cluster, discovery: Discovery) -> bool {
 }
 
 /// Returns whether the volume was last unmounted or detached, rather than attached or mounted. A
-/// force detach that leaves unconfirmed pods does not count, because its consequences are still to
-/// be discovered.
+/// force detach after which pods may still be running does not count, because its consequences are
+/// still to be discovered.
 fn is_tearing_down(cluster: &Cluster) -> bool {
     let moves = cluster.history.events().filter_map(|event| match event {
         Event::Attached { .. } | Event::Mounted { .. } => Some(false),

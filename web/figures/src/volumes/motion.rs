@@ -9,7 +9,7 @@ use tsunagu_lessons::volumes::text as messages;
 use tsunagu_model::Step;
 use tsunagu_model::volume::{AccessMode, Event};
 
-/// Returns the cues for the last action in a cluster.
+/// Returns the animations for the reader's last action in a cluster.
 pub(super) fn cues(cluster: &Cluster) -> Vec<Cue> {
     let binding = cluster.settings.binding.as_str();
     let mut script = Script::new(format!("[data-binding={binding}]"));

@@ -91,7 +91,7 @@ impl Picture<'_> {
         }
     }
 
-    /// Renders the PVC. Only the chapter's demo also has a badge that says where its volume is.
+    /// Renders the PVC. Only [`Scene::Full`] also has a badge that says where its volume is.
     fn claim(&self, cluster: &Cluster) -> Html {
         let (world, lang) = (cluster.history.now(), self.context.lang);
         let id = latest_claim(world);
@@ -188,7 +188,7 @@ impl Picture<'_> {
         })
     }
 
-    /// Renders the scene's buttons that belong on a node, or those that belong below the diagram.
+    /// Renders the scene's buttons that belong on `node` or, for `None`, below the diagram.
     fn buttons(&self, node: Option<NodeId>) -> impl Iterator<Item = Html> {
         let scene = self.session.scene();
         let is_here = move |action: &&UserAction| scene.button_node(**action) == node;
@@ -307,9 +307,12 @@ fn pod(name: &Name, state: PodState) -> PodPicture {
     }
 }
 
-/// Returns the file on the volume. Each pod writes one line when it mounts the volume, and an
-/// unconfirmed pod is drawn as if it never stopped. ReadOnlyMany would not stop a pod from writing,
-/// but the pods use that mode as it is meant: they only read a file from a backup.
+/// Returns the file that is drawn on the volume. Each pod writes one line when it mounts the
+/// volume. A pod that may still be running after a force detach keeps writing, and can garble that
+/// line.
+///
+/// With ReadOnlyMany, the file has only one line, from a backup. That mode would not stop a pod
+/// from writing, but the pods use it as intended and only read.
 pub(crate) fn orders(cluster: &Cluster) -> Orders {
     let mut orders = Orders::default();
     if cluster.settings.mode == AccessMode::ReadOnlyMany {

@@ -10,7 +10,7 @@ const MAX_LABEL_CHARS: usize = 11;
 pub struct DiskProps {
     /// The name of the volume, or `None` to draw only the outline.
     pub volume: Option<AttrValue>,
-    /// The label of the outline.
+    /// The label of the dashed outline that is drawn if there is no volume.
     pub empty: AttrValue,
 }
 

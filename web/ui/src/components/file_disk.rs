@@ -7,13 +7,14 @@ use yew::prelude::*;
 /// The number of colors that the style sheet has for writers.
 const COLORS: usize = 5;
 
-/// Who wrote a piece of a file. The number, from 0, selects a color.
+/// The author of some text in a [`File`], usually a pod. The number, from 0, selects the color in
+/// which that text is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Writer(pub usize);
 
 impl Writer {
-    /// Returns the value of `data-writer`. Inside an element with this attribute, `--tsunagu-pod`
-    /// is the writer's color.
+    /// Returns the value for a `data-writer` attribute. Inside an element with this attribute, the
+    /// CSS variable `--tsunagu-pod` is the writer's color.
     #[must_use]
     pub fn attribute(self) -> String {
         (self.0 % COLORS).to_string()
@@ -24,7 +25,8 @@ impl Writer {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct File {
     name: AttrValue,
-    /// The pieces of each line. A line with more than one is garbled.
+    /// The lines, each as pieces of text with their writers. A line has several pieces only if
+    /// concurrent writes have garbled it.
     lines: Vec<Vec<(Writer, String)>>,
 }
 
@@ -54,7 +56,8 @@ impl File {
         self.lines.push(vec![(writer, text)]);
     }
 
-    /// Adds two lines that were written to the same blocks, so that each has pieces of both.
+    /// Adds two garbled lines, each a mix of pieces of both `lines`, as if two writers had written
+    /// to the same disk blocks at once.
     pub fn append_garbled(&mut self, lines: [(Writer, String); 2]) {
         // Where each piece starts in the line that it is taken from.
         for (first, starts) in [(0, [0, 7, 4, 9]), (1, [2, 8, 10, 1])] {
@@ -82,12 +85,12 @@ pub struct FileDiskProps {
     pub lang: Lang,
     /// The name of the volume, or `None` to draw only a dashed outline.
     pub volume: Option<AttrValue>,
-    /// The label of the outline.
+    /// The label of the dashed outline that is drawn if there is no volume.
     #[prop_or_default]
     pub absent: AttrValue,
     /// The file. Only its last lines are shown, but the latest garbled line always stays visible.
     pub file: File,
-    /// Whether the disk has room for two more lines.
+    /// Whether to draw a larger disk, which shows two more lines than [`File::VISIBLE_LINES`].
     #[prop_or_default]
     pub large: bool,
     /// Whether the lines have been deleted. They are struck out, so that the reader sees what is lost.

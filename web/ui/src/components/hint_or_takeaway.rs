@@ -1,4 +1,5 @@
-//! The hints and the takeaway of a figure.
+//! The text that guides the reader of a figure: a *hint* suggests the next click, and the
+//! *takeaway* sums up the figure at the end.
 
 use crate::{Label, unbroken};
 use tsunagu_i18n::Lang;

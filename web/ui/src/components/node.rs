@@ -22,7 +22,7 @@ pub struct NodeCardProps {
     pub pods: Vec<PodPicture>,
 }
 
-/// A node with its disk slot and the pods that use the disk.
+/// A card that shows a node: its name, its attached disk or an empty outline, and its pods.
 #[component]
 pub fn NodeCard(props: &NodeCardProps) -> Html {
     let NodeCardProps {

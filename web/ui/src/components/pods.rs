@@ -13,7 +13,8 @@ pub struct PodPicture {
     pub name: String,
     /// How the pod relates to the disk.
     pub state: PodState,
-    /// The color of its lines on a [`FileDisk`](super::FileDisk), if the figure has one.
+    /// The pod's color. It matches the text that the pod has written to the file on a
+    /// [`FileDisk`](super::FileDisk). `None` if the figure shows no such file.
     pub writer: Option<Writer>,
 }
 
@@ -24,7 +25,7 @@ pub enum PodState {
     Using,
     /// The pod is waiting for the disk.
     Waiting,
-    /// The pod may still be using the disk.
+    /// The pod may still be using the disk, because it was not confirmed to have stopped.
     Unconfirmed,
 }
 

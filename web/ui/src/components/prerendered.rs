@@ -9,7 +9,7 @@ use yew::prelude::*;
 pub struct PrerenderedProps {
     /// The display language.
     pub lang: Lang,
-    /// The figure in its opening state.
+    /// The figure as it looks before the first click.
     pub children: Html,
 }
 

@@ -45,9 +45,10 @@ pub struct ToolbarProps {
 /// The result of copying the link.
 #[derive(Clone, PartialEq)]
 enum CopyResult {
-    /// The link for this code is on the clipboard.
+    /// The link was copied to the clipboard. Holds the [`ToolbarProps::code`] that it links to.
     Done(AttrValue),
-    /// The clipboard is unavailable, so the URL for this code is shown for manual copying.
+    /// The clipboard is unavailable, so the URL is shown for manual copying. Holds the
+    /// [`ToolbarProps::code`] and its URL.
     Manual(AttrValue, String),
 }
 

@@ -1,4 +1,4 @@
-//! The status message of a figure.
+//! The *verdict*: the status message in which a figure explains the result of the last click.
 
 use super::icon::{Icon, Shape};
 use crate::unbroken;

@@ -1,5 +1,5 @@
-//! The Japanese text of the chapter's demo, which uses the chapter's everyday words instead of the
-//! standard Kubernetes terms.
+//! The Japanese text of the chapter's demo ([`Scene::Full`]), which uses the book chapter's
+//! everyday words instead of the standard Kubernetes terms.
 
 use super::messages::Message;
 use crate::volumes::Scene;

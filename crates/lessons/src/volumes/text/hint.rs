@@ -1,5 +1,5 @@
-//! The hints of the `volumes` lesson. The hints of the chapter's demo use the chapter's Japanese
-//! words.
+//! The hints of the `volumes` lesson, each of which suggests the next click. The hints of
+//! [the chapter's demo](crate::volumes::Scene::Full) use the book chapter's Japanese words.
 
 use tsunagu_i18n::texts;
 
@@ -52,7 +52,9 @@ texts! {
 }
 
 texts! {
-    /// The hint for a click that prepares a [`Discovery`], with the same placeholders.
+    /// The hint for an intermediate click on the way to a [`Discovery`], such as the attach before
+    /// a mount. `{control}` is the label of the control to click, and `{node}` is the control's
+    /// node.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum StepHint {
         CreateClaim:

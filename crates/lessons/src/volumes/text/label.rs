@@ -8,7 +8,8 @@ use tsunagu_i18n::{Lang, texts};
 texts! {
     /// A label without placeholders.
     ///
-    /// The stages and the settings appear only in the chapter's demo, and keep its Japanese words.
+    /// The labels of the stages (provision, attach and mount) and of the settings appear only in
+    /// [`Scene::Full`], and keep the Japanese words of the book chapter that it reproduces.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         ProvisionStage: "① 作る", "1. Provision";

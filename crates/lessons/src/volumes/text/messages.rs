@@ -5,8 +5,8 @@ use tsunagu_i18n::texts;
 texts! {
     /// One sentence, or a few words on a button or in the picture.
     ///
-    /// The Japanese text uses the standard terms, except in a message that only the chapter's demo
-    /// shows.
+    /// The Japanese text uses the standard Kubernetes terms, except in a message that only
+    /// [the chapter's demo](crate::volumes::Scene::Full) shows.
     pub(super) enum Message {
         // The PVC.
         NoClaim: "PVC はまだない。", "There is no PVC yet.";

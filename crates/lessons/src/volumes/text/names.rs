@@ -74,8 +74,8 @@ fn mounted_pods(volume: &Volume) -> Vec<PodRef> {
     pods
 }
 
-/// Returns the unconfirmed pods. If some may be writing at the same time as a pod on another node,
-/// returns only those pods.
+/// Returns the pods that may still be running after a force detach. If some may be writing at the
+/// same time as a pod on another node, returns only those pods.
 fn old_pods(volume: &Volume) -> Vec<PodRef> {
     let rivals: Vec<PodRef> = volume.rival_writers().cloned().collect();
     if rivals.is_empty() {

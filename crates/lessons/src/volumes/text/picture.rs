@@ -40,7 +40,8 @@ pub fn refusal(cluster: &Cluster, rejection: &Rejection, lang: Lang) -> Option<R
     })
 }
 
-/// Returns the text of the badge in the chapter's demo: the PV's name, and where it is attached.
+/// Returns the text of the badge next to the PVC in [`Scene::Full`]: the PV's name, and where it is
+/// attached.
 #[must_use]
 pub fn badge(cluster: &Cluster, lang: Lang) -> String {
     let message = match cluster.volume().map(|volume| volume.attachments.len()) {
@@ -58,7 +59,7 @@ pub fn claim(scene: Scene, lang: Lang) -> &'static str {
     wording(Message::Claim, scene, lang)
 }
 
-/// Returns the label of the outline that is drawn while there is no volume.
+/// Returns the label of the dashed outline that is drawn in place of a missing volume.
 #[must_use]
 pub fn no_volume(scene: Scene, lang: Lang) -> &'static str {
     wording(Message::NoVolume, scene, lang)

@@ -1,4 +1,4 @@
-//! Chooses what to say about the reader's last click: one sentence for its result, and one for the
+//! Chooses the *verdict* on the reader's last click: one sentence for its result, and one for the
 //! reason.
 
 use super::messages::Message;
@@ -215,9 +215,9 @@ fn explain_mounted(cluster: &Cluster, volume: &Volume) -> Explanation {
     Explanation::new(Tone::Success, result, reason)
 }
 
-/// Replaces the reason if there is something more urgent to report: a corrupted file, an
-/// unconfirmed pod that may corrupt it, or a waiting pod. The chapter's main point, that "once"
-/// counts nodes, is replaced only by a corrupted file.
+/// Replaces the reason of an explanation if there is something more urgent to report: a corrupted
+/// file, a pod that may corrupt it after a force detach, or a waiting pod. The book chapter's main
+/// point, that ReadWriteOnce counts nodes and not pods, is replaced only by a corrupted file.
 fn with_most_urgent_reason(cluster: &Cluster, explanation: Explanation) -> Explanation {
     let Explanation { tone, result, .. } = explanation;
     let may_collide =
