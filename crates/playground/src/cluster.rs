@@ -73,7 +73,7 @@ pub struct Cluster {
     manager: ControllerManager,
     platform_classes: Rc<PlatformClasses>,
     pub(crate) activity: Activity,
-    /// The [`Cluster::work`] at which the clock stops.
+    /// The amount of [work](Cluster::work) at which the simulated clock stops advancing.
     pub(crate) work_limit: u64,
     /// Copies of the cluster's earlier states, while a session is recording them. See
     /// [`crate::Session::take_trail`].
@@ -82,7 +82,8 @@ pub struct Cluster {
 
 /// Setting one up.
 impl Cluster {
-    /// Returns a cluster that has settled. The placement must be valid.
+    /// Returns a new cluster that has already [settled](Cluster::settle). The placement must be
+    /// valid.
     pub(crate) fn new(placement: Placement, lang: Lang) -> Cluster {
         let initial = InitialState {
             drivers: vec![
@@ -153,7 +154,7 @@ impl Cluster {
 
 /// Looking at its parts.
 impl Cluster {
-    /// Returns the state of the simulator.
+    /// Returns the current state of the model.
     #[must_use]
     pub fn world(&self) -> &World {
         &self.model
@@ -165,12 +166,12 @@ impl Cluster {
         &self.runtime.domains
     }
 
-    /// Returns everything that has happened in the simulator, oldest first.
+    /// Returns the events that the model has emitted, oldest first.
     pub fn events(&self) -> impl DoubleEndedIterator<Item = &Event> {
         self.model.history()
     }
 
-    /// Returns whether every attach and detach call fails.
+    /// Returns whether the CSI drivers have been set to fail every attach and detach call.
     #[must_use]
     pub fn is_driver_failing(&self) -> bool {
         self.model.is_driver_failing
@@ -225,7 +226,7 @@ impl Cluster {
 
 /// The calls of the runtime that also need the store or the model.
 impl Cluster {
-    /// Runs an action on the files as a process with this environment sees them.
+    /// Calls `action` with the file system that a process at `place` sees with this environment.
     pub(crate) fn with_files<T>(
         &mut self,
         place: Place,
@@ -236,7 +237,7 @@ impl Cluster {
             .with_files(&self.model, place, environment, action)
     }
 
-    /// Waits for the reader to change a file. See [`Runtime::edit`].
+    /// Opens a file in the editor, and waits for the reader to close it. See [`Runtime::edit`].
     pub(crate) fn edit(
         &mut self,
         place: Place,
@@ -246,7 +247,8 @@ impl Cluster {
         self.runtime.edit(&self.model, place, path, call)
     }
 
-    /// Returns the [`Host`] through which a shell uses the clock, files and programs of a place.
+    /// Returns the [`Host`] through which a shell uses the clock, files and programs of the
+    /// workstation, a node or a container.
     pub(crate) fn host(&mut self, place: Place) -> Host<'_> {
         Host::new(&mut self.runtime, &self.store, &self.model, place)
     }

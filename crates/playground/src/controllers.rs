@@ -1,5 +1,5 @@
 //! The controllers that need only the API server. Each reads and writes objects through [`Api`],
-//! and knows nothing of the model. `history` and `ownership` are what the workloads share.
+//! and knows nothing of the model. The workload controllers share `history` and `ownership`.
 //!
 //! The model has workload controllers of its own, which need no JSON. The lessons and the diagnosis
 //! use those, and the playground uses the ones here. `tests/playground/controllers.rs` runs both

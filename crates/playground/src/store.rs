@@ -1,4 +1,4 @@
-//! The API server's storage: all objects, as JSON. This module never looks at the simulated world.
+//! The API server's storage: all objects, as JSON. This module never looks at the model.
 //!
 //! Source: Kubernetes v1.34 `apiserver/pkg/registry/generic/registry/store.go`.
 //!
@@ -60,18 +60,18 @@ pub(crate) struct Store {
     seeds: Seeds,
 }
 
-/// A part of the cluster that follows the writes, at its own pace.
+/// A consumer of the store's changes. Each has its own queue, which [`Store::take_changes`] drains.
 #[derive(Clone, Copy)]
 pub(crate) enum Watcher {
     Model,
     Controllers,
 }
 
-/// What a watch reports.
+/// The creation, update or removal of one object, as a watch reports it.
 #[derive(Clone)]
 pub(crate) struct Change {
     pub(crate) at: Millis,
-    /// `None` if the object is new.
+    /// The previous version, or `None` if the object is new.
     pub(crate) old: Option<Object>,
     /// The new version, or the last one if `is_removed`.
     pub(crate) object: Object,
@@ -81,12 +81,12 @@ pub(crate) struct Change {
 /// What happens to the dependents of a deleted object.
 #[derive(Clone, Copy, Default, PartialEq)]
 pub(crate) enum Propagation {
-    /// They are deleted after it has gone.
+    /// The dependents are deleted after their owner has been removed.
     #[default]
     Background,
-    /// It stays until they have gone.
+    /// The owner stays until its dependents have been removed.
     Foreground,
-    /// They stay, without their reference to it.
+    /// The dependents stay, and lose their reference to the owner.
     Orphan,
 }
 
@@ -149,12 +149,13 @@ impl Store {
         self.select(kind, |object| object.has_owner(uid))
     }
 
-    /// Returns whether the cluster has a kind. A custom one needs its definition.
+    /// Returns whether the API server serves a kind. A custom resource is served only while its
+    /// CustomResourceDefinition exists.
     pub(crate) fn serves(&self, kind: Kind) -> bool {
         !kind.info().is_custom || self.get(&Kind::CRD.key("", &kind.plural())).is_some()
     }
 
-    /// Refuses a kind that it does not [serve](Store::serves).
+    /// Fails as not simulated unless the API server [serves](Store::serves) this kind.
     pub(crate) fn require(&self, kind: Kind) -> Result {
         if self.serves(kind) {
             Ok(())

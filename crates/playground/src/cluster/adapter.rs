@@ -32,7 +32,7 @@
 //! | The annotation `selected-node` | Model | At each change |
 //! | The other annotations in [`claim`](crate::objects::claim) | The mirror | Added once, and never removed |
 //! | Deletion | Store | At once. `pvc-protection` is removed when the model removes the PVC |
-//! | `status` | Model | At each change. Custom conditions stay, and `Lost` is added here |
+//! | `status` | Model | At each change. Custom conditions stay, and the mirror adds the phase `Lost` |
 //!
 //! | PV | Owner | Copied |
 //! |---|---|---|
@@ -82,7 +82,7 @@ pub(super) struct LinkedWorld {
     indices: Rc<BTreeMap<String, u32>>,
     /// The operations that the adapter keeps the model from finishing.
     stalls: Vec<Operation>,
-    /// Whether every attach and detach call fails.
+    /// Whether the CSI drivers have been set to fail every attach and detach call.
     pub(super) is_driver_failing: bool,
     /// The model as it was when it was last mirrored to the store.
     mirrored: Option<Rc<World>>,
@@ -104,10 +104,10 @@ pub(super) enum ModelId {
     Class(ClassId),
 }
 
-/// The model as it is, and as the store last saw it.
+/// The current state of the model, and the state that was last mirrored to the store.
 pub(super) struct WorldDiff {
     pub(super) new: Rc<World>,
-    /// `None` if every object has to be written.
+    /// The state that was last mirrored, or `None` if every object has to be written.
     pub(super) old: Option<Rc<World>>,
 }
 
@@ -193,12 +193,13 @@ impl LinkedWorld {
         }
     }
 
-    /// See [`World::install_driver`].
+    /// Adds a CSI driver to the model, or replaces one. See [`World::install_driver`].
     pub(super) fn install_driver(&mut self, driver: CsiDriver) {
         self.world.install_driver(driver);
     }
 
-    /// See [`World::set_external_workload`].
+    /// Tells the model which workload a pod belongs to, so that the scheduler spreads the pods of
+    /// that workload across nodes. See [`World::set_external_workload`].
     pub(super) fn set_external_workload(&mut self, pod: PodId, workload: Option<u32>) {
         self.world.set_external_workload(pod, workload);
     }
@@ -213,7 +214,8 @@ impl LinkedWorld {
         }
     }
 
-    /// Returns an object's index in the model, even after the model has removed it.
+    /// Returns an object's index in the model's list for its kind, even after the model has removed
+    /// the object.
     pub(super) fn index(&self, object: &Object) -> Option<u32> {
         self.indices.get(object.uid()).copied()
     }
@@ -295,7 +297,8 @@ impl LinkedWorld {
         !self.unmirrored.is_empty()
     }
 
-    /// Returns the events since the last call, which become a part of the history.
+    /// Returns the model's events since the last call, and appends them to the
+    /// [history](Self::history).
     pub(super) fn take_events(&mut self) -> Rc<[Event]> {
         let events: Rc<[Event]> = std::mem::take(&mut self.unmirrored).into();
         if !events.is_empty() {

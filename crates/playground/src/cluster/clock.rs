@@ -2,6 +2,9 @@
 //! the controllers and the model take [turns](Cluster::react) until none has anything left to do.
 //!
 //! This stands for the control loops of a real cluster, which all run at the same time.
+//!
+//! On the clock, a *step* is a time at which the model, a controller or the runtime has something
+//! scheduled. The steps in which [`Cluster::work`] is counted are an unrelated unit of computation.
 
 use super::{
     Cluster, admission, forward, mirror, obstacles, platforms, protection, provisioner, recycler,
@@ -58,7 +61,8 @@ impl ControllerManager {
 
 /// When the next step is.
 impl Cluster {
-    /// Returns the work so far, in the steps of [`limits::INPUT_STEPS`].
+    /// Returns an estimate of the computation that simulating this cluster has taken so far, in the
+    /// same unit as [`limits::INPUT_STEPS`].
     pub(crate) fn work(&self) -> u64 {
         self.model.steps() + self.runtime.steps + self.store.version * STEPS_PER_WRITE
     }
@@ -68,13 +72,15 @@ impl Cluster {
         self.manager.is_looping || self.work() >= self.work_limit || self.now() >= limits::TIME
     }
 
-    /// Returns when a controller next acts by itself.
+    /// Returns the next time at which a timer of the model or of a controller expires. CronJob
+    /// schedules do not count.
     pub(crate) fn next_control_step(&self) -> Option<Millis> {
         self.earliest([self.model.next_wakeup(), self.manager.memory.timer.end()])
     }
 
-    /// Returns when a controller, or a container that started at or after `since`, next acts by
-    /// itself.
+    /// Returns the [`Cluster::next_control_step`], or the next wakeup of a kubelet, a process or a
+    /// probe if that is earlier. Processes and probes count only if they started at or after
+    /// `since`.
     pub(crate) fn next_step(&self, since: Millis) -> Option<Millis> {
         self.earliest([self.next_control_step(), self.runtime.next_wakeup(since)])
     }

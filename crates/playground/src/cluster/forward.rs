@@ -8,7 +8,7 @@ use crate::objects::{ResourceExt, meta};
 use crate::store::{Change, Kind, Object, Watcher};
 use tsunagu_model::cluster::{Command, Operation, PodId};
 
-/// Forwards what has changed since the last call.
+/// Tells the model about the changes in the store since the last call.
 pub(super) fn changes(cluster: &mut Cluster) {
     let changes = cluster.store.take_changes(Watcher::Model);
     for change in &changes {

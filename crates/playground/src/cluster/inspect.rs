@@ -28,7 +28,7 @@ pub struct Snapshot<'a> {
     pub contents: Option<&'a Inode>,
 }
 
-/// A file of a pod that is on no PV.
+/// A file that a pod keeps outside any PV.
 #[derive(Clone, PartialEq)]
 pub struct PodFile<'a> {
     /// The pod.
@@ -76,8 +76,8 @@ impl Cluster {
         })
     }
 
-    /// Returns the reclaim policy of a PV that exists. The model can have `Retain` instead: for
-    /// `Recycle`, and for a PV that is deleted without its provisioner's finalizer.
+    /// Returns the reclaim policy in the PV object with this name. The model can have `Retain`
+    /// instead: for `Recycle`, and for a PV that is deleted without its provisioner's finalizer.
     #[must_use]
     pub fn reclaim_policy(&self, name: &str) -> Option<&str> {
         let volume = self.store.get(&Kind::VOLUME.key("", name))?;
@@ -109,8 +109,8 @@ impl Cluster {
         Some(percent.min(100) as u8)
     }
 
-    /// Returns the PVs that have been mounted by hand in the directory of a pod on its node, each
-    /// with whether a container of the pod sees it.
+    /// Returns the PVs that a user has mounted below a pod's directory on its node. Each comes with
+    /// whether a running container of the pod sees the mount.
     #[must_use]
     pub fn late_bound_volumes(&self, pod: PodId) -> Vec<(VolumeId, bool)> {
         self.runtime.late_bound_volumes(&self.model, pod)
@@ -206,7 +206,8 @@ impl Cluster {
         Some(&budget.key.name)
     }
 
-    /// Returns the value of [`crate::Question::budgets`].
+    /// Returns the `minAvailable` and `maxUnavailable` of each PodDisruptionBudget as a JSON
+    /// object, keyed by `NAMESPACE/pdb/NAME`, for [`crate::Question::budgets`].
     pub(crate) fn budget_limits(&self) -> BTreeMap<String, String> {
         let mut all = BTreeMap::new();
         for budget in self.store.list(Kind::BUDGET) {

@@ -1,5 +1,5 @@
 //! Checks that the store and the model agree, as [`adapter`](super::adapter) promises. The fuzz
-//! target and the transcripts run these checks after every command.
+//! target and the transcript tests run these checks after every command.
 
 use super::Cluster;
 use crate::json::JsonExt;

@@ -67,7 +67,7 @@ impl Cluster {
         }
     }
 
-    /// Sets whether every attach and detach call fails.
+    /// Sets whether the CSI drivers fail every attach and detach call.
     pub(crate) fn set_driver_failing(&mut self, is_failing: bool) {
         self.activity.begin_request();
         self.model.is_driver_failing = is_failing;

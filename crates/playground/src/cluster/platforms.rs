@@ -136,7 +136,8 @@ impl Cluster {
         }
     }
 
-    /// Returns the object that a manifest would update, if any.
+    /// Returns the stored object at `key` that `manifest` would update. Returns `None` if there is
+    /// none, or if it is an automatically added class that `manifest` would replace instead.
     pub(crate) fn counterpart(&self, key: &Key, manifest: &Value) -> Option<Object> {
         let object = self.store.get(key)?;
         (!self.platform_classes.is_replaced_by(object, manifest)).then(|| object.clone())
@@ -209,7 +210,8 @@ pub(super) fn prepare_class(cluster: &mut Cluster, object: &Object) -> Command {
     Command::CreateStorageClass(class)
 }
 
-/// Returns whether a PV has this class, which then needs no StorageClass.
+/// Returns whether any PV has this `storageClassName`. A PVC can bind to such a PV even if no
+/// StorageClass has that name.
 pub(super) fn has_volume_of(store: &Store, class: &str) -> bool {
     let mut volumes = store.list(Kind::VOLUME);
     volumes.any(|volume| volume.class_name() == Some(class))
@@ -265,7 +267,7 @@ pub(super) fn standard_label<'a>(driver: &str, key: &'a str) -> &'a str {
     }
 }
 
-/// Returns whether a provisioner leaves the choice of a node to the scheduler.
+/// Returns whether a provisioner fails unless the scheduler has selected a node for the PVC.
 pub(super) fn needs_node(provisioner: &str) -> bool {
     PLATFORMS.needs_node.matches(provisioner)
 }

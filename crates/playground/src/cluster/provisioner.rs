@@ -23,7 +23,8 @@ use tsunagu_model::volume::ReclaimPolicy;
 /// The prefix of the parameters that are for the external-provisioner, and not for the driver.
 const RESERVED: &str = "csi.storage.k8s.io/";
 
-/// Keeps the model from provisioning for the PVCs that would be rejected, and says why.
+/// Keeps the model from provisioning volumes for the PVCs that the provisioner would reject, and
+/// reports why. Also stalls the deletion of a local volume while its node is down.
 pub(super) fn sync(cluster: &mut Cluster) {
     let unbound = |claim: &Object| claim.volume_name().is_none();
     for claim in cluster.store.select(Kind::CLAIM, unbound) {

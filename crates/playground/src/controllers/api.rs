@@ -111,8 +111,9 @@ impl<'a> Api<'a> {
 
 /// Creating.
 impl Api<'_> {
-    /// Creates an object, which is checked like a user's. If it is not simulated, a note tells the
-    /// reader that `cause` cannot create it.
+    /// Creates an object, after the same checks as for a user's request. If the object uses a
+    /// feature that is not simulated, a note tells the reader that `cause`, the object being
+    /// synced, cannot create it.
     pub(super) fn create(
         &mut self,
         cause: &Key,
@@ -258,7 +259,8 @@ impl Api<'_> {
         }
     }
 
-    /// Deletes a pod as a [dependent](Self::delete_dependent), with the usual message.
+    /// Deletes a pod as a [dependent](Self::delete_dependent), with the message
+    /// `Deleted pod: NAME`.
     pub(super) fn delete_pod(&mut self, owner: &Object, pod: &Object) {
         self.delete_dependent(owner, pod, format_args!("Deleted pod: {}", pod.key.name));
     }

@@ -25,8 +25,8 @@ pub(super) fn sync(api: &mut Api<'_>, pod: &Object) {
     }
 }
 
-/// Returns the first ephemeral volume whose name is taken by a PVC that the pod must not use, with
-/// the error that says so.
+/// Returns the pod's first ephemeral volume whose PVC exists but is not owned by the pod, with the
+/// error message that says so.
 pub(crate) fn foreign_claim<'p>(store: &Store, pod: &'p Object) -> Option<(&'p Value, String)> {
     let is_foreign = |key: &Key| store.get(key).is_some_and(|claim| !claim.is_owned_by(pod));
     let (volume, key) = ephemeral_claims(pod).find(|(_, key)| is_foreign(key))?;

@@ -30,12 +30,14 @@ impl Memory {
         time <= now
     }
 
-    /// Makes the controllers run again at a future time, or earlier.
+    /// Makes the controllers run again at `time`, unless their timer is already set to an earlier
+    /// time.
     pub(super) fn wake_at(&mut self, time: Millis) {
         self.timer.end_by(time);
     }
 
-    /// Makes the controllers run again when a CronJob is due, or earlier.
+    /// Makes the controllers run again at `time`, when a CronJob is due, unless a CronJob is due
+    /// earlier.
     pub(super) fn wake_for_cron_job(&mut self, time: Millis) {
         self.next_cron_job.end_by(time);
     }

@@ -20,7 +20,8 @@ const POD_TEMPLATE: &str = "/spec/podTemplate";
 /// Where a pool or a claim names its SandboxTemplate.
 const TEMPLATE_NAME: &str = "/spec/sandboxTemplateRef/name";
 
-/// Gives a Sandbox its pod. One that has finished, or is still Terminating, is not replaced.
+/// Creates the pod of a Sandbox if necessary, and updates the Sandbox's status. A pod that has
+/// finished, or is still Terminating, is not replaced.
 pub(super) fn sync(api: &mut Api<'_>, sandbox: &Object) {
     let status = match own_or_new_pod(api, sandbox) {
         Some(pod) => {

@@ -28,7 +28,8 @@ const OWNED_KINDS: [Kind; 6] = [
     Kind::STATEFUL_SET,
 ];
 
-/// The objects that their controllers have to sync, which are all but the settled ones.
+/// The objects that their controllers still have to sync: all objects, except those for which
+/// another sync is known to do nothing.
 #[derive(Clone, Default)]
 pub(crate) struct WorkSet {
     /// The UIDs of the objects for which another sync would do nothing.
@@ -46,7 +47,7 @@ impl WorkSet {
         Rc::make_mut(&mut self.settled).insert(object.uid().into());
     }
 
-    /// Adds the objects that a write can affect.
+    /// Puts the objects that a write to the store can affect back into the work set.
     pub(super) fn notice(&mut self, store: &Store, change: &Change) {
         let object = &change.object;
         if UNREAD_KINDS.contains(&object.key.kind) {

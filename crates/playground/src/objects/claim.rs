@@ -17,10 +17,11 @@ pub(crate) const PROVISIONER: &str =
 /// The deprecated beta form of [`PROVISIONER`], which the PV controller still writes too.
 pub(crate) const BETA_PROVISIONER: &str =
     "/metadata/annotations/volume.beta.kubernetes.io~1storage-provisioner";
-/// Says that a PVC has been bound. If it has no PV after that, it is `Lost` and not `Pending`.
+/// The annotation that says that a PVC has been bound. If the PVC has no PV after that, it is
+/// `Lost` and not `Pending`.
 pub(crate) const BIND_COMPLETED: &str = "/metadata/annotations/pv.kubernetes.io~1bind-completed";
-/// Says that the PV controller, and not the author of a PVC or a PV, has chosen what it is bound
-/// to.
+/// The annotation that says that the PV controller, and not the author of a PVC or a PV, has chosen
+/// what it is bound to.
 pub(crate) const BOUND_BY_CONTROLLER: &str =
     "/metadata/annotations/pv.kubernetes.io~1bound-by-controller";
 

@@ -6,7 +6,7 @@ use super::ResourceExt;
 use crate::json::JsonExt;
 use serde_json::Value;
 
-/// The annotation that makes it the class of the PVCs that name none.
+/// The annotation that makes a StorageClass the default for PVCs that name no class.
 pub(crate) const IS_DEFAULT: &str =
     "/metadata/annotations/storageclass.kubernetes.io~1is-default-class";
 const IS_DEFAULT_BETA: &str =

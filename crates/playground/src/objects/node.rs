@@ -6,7 +6,8 @@ use super::ResourceExt;
 use serde_json::Value;
 
 pub(crate) const UNSCHEDULABLE: &str = "/spec/unschedulable";
-/// When its kubelet last reported. `Ready` is the only condition that a node has here.
+/// The time at which a node's kubelet last reported. The pointer uses index 0 because `Ready` is
+/// the only condition that a simulated node has.
 pub(crate) const HEARTBEAT: &str = "/status/conditions/0/lastHeartbeatTime";
 
 /// Reads a Node.

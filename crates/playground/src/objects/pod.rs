@@ -19,7 +19,7 @@ pub(crate) const DISRUPTION_TARGET: &str = "DisruptionTarget";
 /// The lists of containers in the spec of a pod, in the order in which they start.
 pub(crate) const CONTAINER_LISTS: [&str; 2] = ["initContainers", "containers"];
 
-/// Returns the PVC that a volume of a pod names, if it is of that kind.
+/// Returns the `claimName` of a pod's volume, if it is a `persistentVolumeClaim` volume.
 pub(crate) fn claim_name(volume: &Value) -> Option<&str> {
     volume.at("/persistentVolumeClaim/claimName").as_str()
 }

@@ -36,7 +36,8 @@ pub(crate) fn has_labels(manifest: &Value, mapping: &Value) -> bool {
     mapping.fields("").all(|(key, value)| own[key] == *value)
 }
 
-/// Converts `matchExpressions`. Validation has rejected those with an unknown operator.
+/// Converts the `matchExpressions` of a selector. Validation has already rejected any expression
+/// with an unknown operator.
 pub(crate) fn expressions(selector: &Value) -> impl Iterator<Item = Requirement> {
     let expressions = selector.items("/matchExpressions").iter();
     expressions.filter_map(|expression| {

@@ -5,9 +5,9 @@
 use super::ResourceExt;
 use serde_json::Value;
 
-/// The VolumeSnapshotClass, in both kinds.
+/// The name of the VolumeSnapshotClass, in a VolumeSnapshot or a VolumeSnapshotContent.
 pub(crate) const CLASS_NAME: &str = "/spec/volumeSnapshotClassName";
-/// The UID of the VolumeSnapshot that a content is bound to.
+/// The UID of the VolumeSnapshot that a VolumeSnapshotContent is bound to.
 pub(crate) const SNAPSHOT_UID: &str = "/spec/volumeSnapshotRef/uid";
 
 /// Reads a VolumeSnapshot or a VolumeSnapshotContent.

@@ -13,7 +13,8 @@ use tsunagu_model::time::Millis;
 /// could overflow as milliseconds.
 pub(crate) const MAX_SECONDS: u64 = u32::MAX as u64;
 
-/// Converts a number of seconds from a manifest.
+/// Converts a number of seconds from a manifest to milliseconds, after clamping it to
+/// [`MAX_SECONDS`].
 pub(crate) fn duration(seconds: u64) -> Millis {
     Millis::secs(seconds.min(MAX_SECONDS))
 }
@@ -33,13 +34,14 @@ pub(crate) fn milli_value(value: &Value) -> Option<u64> {
     Some(quantity(value)?.milli_value())
 }
 
-/// Converts thousandths to the units of the `divisor` of a `resourceFieldRef`, and rounds up.
+/// Divides `amount`, which is in thousandths of a resource's unit, by the `divisor` of a
+/// `resourceFieldRef`, and rounds up.
 pub(crate) fn in_units_of(divisor: &Value, amount: u64) -> u64 {
     let divisor = milli_value(divisor).filter(|divisor| *divisor > 0);
     amount.div_ceil(divisor.unwrap_or(1000))
 }
 
-/// Returns a size in bytes, which saturates.
+/// Converts a quantity to bytes, saturating at `u64::MAX`.
 pub(crate) fn bytes(size: &Quantity) -> u64 {
     size.value()
         .and_then(|bytes| bytes.try_into().ok())

@@ -103,7 +103,8 @@ pub(crate) fn is_read_only(spec: &Value) -> bool {
         || csi_source(spec).is_some_and(|csi| csi["readOnly"] == true)
 }
 
-/// Returns the CSI source in the spec of a PV, or the one to which Kubernetes migrates its disk.
+/// Returns the CSI source in the spec of a PV. For an in-tree disk, returns the CSI source to which
+/// CSI migration translates it.
 pub(crate) fn csi_source(spec: &Value) -> Option<Value> {
     let is_used = |migrated: &&MigratedDisk| spec[migrated.field].is_object();
     let Some(migrated) = MIGRATED_DISKS.iter().find(is_used) else {

@@ -15,7 +15,7 @@ use serde_json::Value;
 pub(crate) const FOREGROUND: &str = "foregroundDeletion";
 /// The finalizer that keeps an owner until no dependent refers to it.
 pub(crate) const ORPHAN: &str = "orphan";
-/// What keeps a namespace until its contents are gone.
+/// The JSON pointer to the finalizers that keep a namespace until its contents are gone.
 pub(super) const NAMESPACE_FINALIZERS: &str = "/spec/finalizers";
 
 impl Store {

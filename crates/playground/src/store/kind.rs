@@ -53,11 +53,11 @@ pub(crate) enum Verb {
 pub(crate) enum Update {
     Allowed,
     NotSimulated,
-    /// The API server rejects it with `field is immutable`.
+    /// The API server rejects the change with `field is immutable`.
     Immutable,
-    /// The API server rejects it with this `PATH: REASON`, in which `{}` is the new value.
+    /// The API server rejects the change with this `PATH: REASON`, in which `{}` is the new value.
     Forbidden(String),
-    /// It is [`Update::Forbidden`] if the field had a value, and allowed otherwise.
+    /// The change is [`Update::Forbidden`] if the field had a value, and allowed otherwise.
     ForbiddenOnceSet(String),
 }
 
@@ -109,7 +109,7 @@ impl Kind {
         KINDS.keys().map(|name| Kind(name))
     }
 
-    /// Looks up the `kind` of a manifest.
+    /// Returns the kind with exactly this name, as the `kind` field of a manifest spells it.
     pub(crate) fn new(name: &str) -> Option<Kind> {
         KINDS.get_key_value(name).map(|(name, _)| Kind(name))
     }
@@ -148,8 +148,8 @@ impl Kind {
         has_name && self.group().starts_with(group)
     }
 
-    /// Rejects the `kind` of a manifest that [`Kind::new`] does not know. `locate` turns a reason
-    /// into an error with the place in the file.
+    /// Returns the error for a manifest whose `kind` is unknown to [`Kind::new`]. `locate` turns a
+    /// reason into an error that includes the position in the file.
     pub(crate) fn unknown(name: &str, version: &str, locate: impl Fn(&str) -> Error) -> Error {
         let real_kinds = real_names("types").filter(|real| real.starts_with(char::is_uppercase));
         // A group that the cluster lacks can have any kind.

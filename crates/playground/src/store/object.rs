@@ -44,7 +44,7 @@ impl Object {
         &self.uid
     }
 
-    /// Returns whether both are clones of one version.
+    /// Returns whether `self` and `other` are clones of the same version of an object.
     pub(crate) fn is_same_version(&self, other: &Object) -> bool {
         Rc::ptr_eq(&self.manifest, &other.manifest)
     }
@@ -59,7 +59,7 @@ impl Object {
         self.has_ready_condition && !self.is_terminating
     }
 
-    /// Returns whether a pod counts as a replica.
+    /// Returns whether a pod is neither finished nor being deleted, and so counts as a replica.
     pub(crate) fn is_active(&self) -> bool {
         !self.is_finished() && !self.is_terminating
     }
@@ -110,7 +110,7 @@ impl Object {
             .is_some_and(|reference| reference["kind"] == kind.name())
     }
 
-    /// Returns the `ownerReferences` of an object that this one controls.
+    /// Returns an `ownerReferences` list that names this object as the controller.
     pub(crate) fn as_owner(&self) -> Value {
         json!([{
             "apiVersion": self.key.kind.info().api_version,

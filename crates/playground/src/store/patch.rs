@@ -20,7 +20,8 @@ const DIRECTIVE: &str = "$patch";
 /// The directive that lists the only fields that a mapping keeps.
 const RETAIN_KEYS: &str = "$retainKeys";
 
-/// Merges a manifest into an object, and removes what only the previous manifest had.
+/// Returns the result of `kubectl apply`: merges `manifest` into the live object, and removes the
+/// fields that the last applied configuration has but `manifest` lacks.
 pub(crate) fn apply(live: &Object, manifest: &Value) -> Result<Value> {
     let last_applied = live.text(meta::LAST_APPLIED).parse().unwrap_or_default();
     merge(&root(live), live, Some(&last_applied), manifest)

@@ -46,7 +46,8 @@ pub struct Field {
     pub(crate) default: Value,
     /// The field by which a patch merges the items of this list. It is `""` for a list of scalars.
     pub merge_key: Option<&'static str>,
-    /// Whether `kubectl apply` clears the fields in it that the manifest does not have.
+    /// Whether `kubectl apply` clears those of this field's subfields that the manifest does not
+    /// have.
     pub(crate) retains_keys: bool,
     /// Whether a patch replaces this struct as a whole.
     pub(crate) is_replaced: bool,
@@ -68,13 +69,15 @@ pub(crate) static STRUCTS: LazyLock<BTreeMap<&str, Fields>> = LazyLock::new(|| {
 });
 
 impl Type {
-    /// Looks up a struct.
+    /// Returns the type of the schema's struct with this name, such as `Pod` or `Container`, or
+    /// `None` if the schema has no such struct.
     #[must_use]
     pub fn named(name: &str) -> Option<Type> {
         STRUCTS.get_key_value(name).map(|(name, _)| Type(name))
     }
 
-    /// Looks up what it consists of.
+    /// Returns whether this type is a struct, a list, a map or a scalar, with its fields or its
+    /// item type.
     #[must_use]
     pub fn shape(self) -> Shape {
         match self.0.split_at_checked(2) {

@@ -11,7 +11,7 @@ use crate::objects::{WorkloadExt, meta};
 use crate::store::{Kind, Object, Store};
 use serde_json::json;
 
-/// Where a ControllerRevision has its pod template.
+/// The JSON pointer to the pod template in a ControllerRevision.
 pub(super) const TEMPLATE: &str = "/data/spec/template";
 
 /// Returns the ControllerRevision for the current pod template. Creates or renumbers it if
@@ -32,7 +32,8 @@ pub(crate) fn update_revision(api: &mut Api<'_>, set: &Object) -> Option<Object>
     }
 }
 
-/// Returns the revision that the status names as the one from before the rollout.
+/// Returns the ControllerRevision that `status.currentRevision` names. During a rollout, this is
+/// the old revision.
 pub(super) fn current<'s>(store: &'s Store, set: &Object) -> Option<&'s Object> {
     let name = set.current_revision();
     store.get(&set.key.sibling(Kind::CONTROLLER_REVISION, name))

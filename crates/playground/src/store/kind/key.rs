@@ -23,7 +23,7 @@ impl Display for Key {
 }
 
 impl Key {
-    /// Returns a text that no other key has.
+    /// Returns `KIND/NAMESPACE/NAME`, which is unique to this key.
     pub(crate) fn path(&self) -> String {
         format!("{}/{}/{}", self.kind.name(), self.namespace, self.name)
     }
@@ -56,7 +56,8 @@ impl Key {
         ))
     }
 
-    /// Rejects a field, given as a JSON pointer or a dotted path.
+    /// Creates the error that says that a field of this object is not simulated. `field` is a JSON
+    /// pointer or a dotted path.
     pub(crate) fn not_simulated(&self, field: &str) -> Error {
         Error::not_simulated_in(&dotted(field), self)
     }

@@ -47,7 +47,8 @@ impl Errors {
         self.check_relations(ty, value, path);
     }
 
-    /// Checks the rules of one type or group.
+    /// Checks `parent`, which is at `path`, against the rules of `section`: a type of the schema,
+    /// or a named group of rules in `rules.txt`.
     pub(super) fn check_section(&mut self, section: &str, parent: &Value, path: &str) {
         for rule in &RULES[section] {
             self.check_rule(rule, parent, path);

@@ -16,13 +16,14 @@ use serde_json::{Value, json};
 use tsunagu_model::cluster::{ParseQuantityError, Quantity};
 use tsunagu_printer::yaml::parse_timestamp;
 
-/// Creates the error for the path of a field and a reason.
+/// A function that takes the path of a field and the reason why it is invalid, and creates the
+/// error.
 pub(super) type Locate<'a> = &'a dyn Fn(&str, &str) -> Error;
 
 /// A field that the schema does not have.
 pub(super) struct UnknownField {
     pub(super) path: String,
-    /// The struct that lacks it.
+    /// The type of the struct in which the unknown field was found.
     pub(super) parent: Type,
 }
 
@@ -63,7 +64,7 @@ pub(super) fn decode(
     Ok(unknown)
 }
 
-/// Returns what a null in a list or a map stands for.
+/// Returns the zero value of a type, which a null in a list or a map is decoded to.
 pub(super) fn zero(ty: Type) -> Value {
     match ty.0 {
         "string" | "byte" => "".into(),
@@ -72,7 +73,7 @@ pub(super) fn zero(ty: Type) -> Value {
     }
 }
 
-/// Decodes as Go does, which ignores line breaks and unused bits.
+/// Decodes base64 as Go does, ignoring line breaks and unused trailing bits.
 pub(super) fn decode_base64(text: &str) -> Result<Vec<u8>, DecodeError> {
     let config = GeneralPurposeConfig::new().with_decode_allow_trailing_bits(true);
     GeneralPurpose::new(&base64::alphabet::STANDARD, config).decode(text.replace(['\r', '\n'], ""))

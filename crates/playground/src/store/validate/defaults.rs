@@ -53,7 +53,8 @@ pub(crate) fn normalize(key: &Key, manifest: &mut Value) {
     }
 }
 
-/// Gives a new PVC without a class the newest default, as the `DefaultStorageClass` plugin does.
+/// Gives a new PVC without a class the newest default StorageClass, as the `DefaultStorageClass`
+/// admission plugin does.
 pub(super) fn set_default_class(store: &Store, claim: &mut Value) {
     if claim.class_name().is_some() {
         return;
@@ -65,7 +66,8 @@ pub(super) fn set_default_class(store: &Store, claim: &mut Value) {
     claim.set_default(claim::CLASS_NAME, newest.map(|class| &*class.key.name));
 }
 
-/// Labels the pods of a new Job with its name and its UID, and selects them.
+/// Labels the pod template of a new Job with the Job's name and UID, and makes the Job's selector
+/// match that UID.
 ///
 /// Source: `generateSelector` in `pkg/registry/batch/job`.
 pub(crate) fn generate_selector(job: &mut Value, name: &str, uid: &str) {

@@ -13,14 +13,15 @@ const MAX_ERRORS: usize = 30;
 /// What is wrong with an object. A path in it has the form `spec.containers[0].name`.
 #[derive(Default)]
 pub(super) struct Errors {
-    /// Each is `PATH: REASON`.
+    /// The error messages, each in the form `PATH: REASON`.
     pub(super) messages: Vec<String>,
     /// The path of a field that is not simulated.
     pub(super) refused: Option<String>,
 }
 
 impl Errors {
-    /// Adds an error, unless it repeats one or the field is known to be missing.
+    /// Adds an error, unless the list already has the same error, or a `Required value` error for
+    /// the same field.
     pub(super) fn add(&mut self, path: &str, reason: impl Display) {
         let message = format!("{path}: {reason}");
         let missing = format!("{path}: Required value");
@@ -36,7 +37,8 @@ impl Errors {
         self.add(path, format!("Invalid value: {value}: {detail}"));
     }
 
-    /// Fails if a field is refused, or else if there are errors, which it lists as kubectl does.
+    /// Fails as not simulated if a field is `refused`. Otherwise fails if there are error messages,
+    /// and lists them as kubectl does.
     pub(super) fn into_result(self, key: &Key) -> Result {
         if let Some(field) = self.refused {
             return Err(key.not_simulated(&field));

@@ -20,8 +20,9 @@ pub(crate) struct FileObject {
     pub(crate) key: Key,
     /// The manifest as it is written in the file.
     pub(crate) manifest: Value,
-    /// The API server's answer to a value of a wrong type or to an unknown field, if it has one.
-    /// `replace --force` needs it even with [`Validation::Off`].
+    /// The result of the API server's strict decoding: an error if the manifest has a value of a
+    /// wrong type or an unknown field. It is computed even with [`Validation::Off`], because
+    /// `replace --force` needs it.
     pub(crate) decoding: Result,
 }
 

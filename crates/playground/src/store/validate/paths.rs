@@ -9,7 +9,7 @@ pub(super) fn lookup<'v>(parent: &'v Value, path: &str) -> &'v Value {
     names.fold(parent, |value, name| &value[name])
 }
 
-/// Appends fields to the path in a message. Either may be empty.
+/// Joins two dotted paths into one for an error message. Either may be empty.
 pub(super) fn join(path: &str, fields: &str) -> String {
     let joined = [path, ".", fields.trim_matches(['.', '?'])].concat();
     joined.trim_matches('.').into()

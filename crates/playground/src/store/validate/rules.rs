@@ -47,14 +47,14 @@ pub(super) enum Action {
     Default(&'static str),
     /// Gives a field the value of this [`operand`], even if it has one.
     Set(&'static str),
-    /// Rejects a blank field, with this detail unless that is empty.
+    /// Rejects a blank field with `Required value`. A non-empty string is appended as the detail.
     Require(&'static str),
     OneOf(Vec<&'static str>),
-    /// Checks the field by the rules of this group.
+    /// Checks the field against the group of rules with this name in `rules.txt`.
     Use(&'static str),
     /// Rejects the field as an invalid value, with this detail.
     Invalid(&'static str),
-    /// Rejects the field with this whole reason, in which `{}` is the value.
+    /// Rejects the field with this text as the entire reason, in which `{}` is the value.
     Report(&'static str),
     /// Turns off the checks that the schema has for the field, and those of its type.
     Skip,
@@ -194,7 +194,8 @@ pub(super) fn items_or_self(value: &Value) -> &[Value] {
     }
 }
 
-/// Evaluates JSON, or the path of a field of `parent`.
+/// Evaluates an operand of a rule. `text` is either a JSON literal, or the path of a field of
+/// `parent` whose value is returned.
 pub(super) fn operand(parent: &Value, text: &str) -> Value {
     text.parse()
         .unwrap_or_else(|_| lookup(parent, text).clone())

@@ -16,7 +16,8 @@ const ADDRESS_FIELDS: [&str; 4] = [
     "/spec/ipFamilyPolicy",
 ];
 
-/// Keeps what was allocated to a Service, and drops what only its old type could have.
+/// Copies the allocated addresses and node ports from the old version of a Service to the new one,
+/// and drops the unchanged fields that the new `type` of the Service does not allow.
 pub(super) fn carry_over(old: &Value, new: &mut Value) {
     let has_address = new.service_type() != "ExternalName";
     let is_balanced = new.service_type() == "LoadBalancer";
