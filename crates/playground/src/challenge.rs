@@ -75,7 +75,8 @@ pub struct Challenge {
     pub description: Prose,
     /// For a built-in challenge, the slug of the site's lesson that explains it.
     pub lesson: Option<String>,
-    /// For a built-in challenge, the title of the unit of the course that starts with it.
+    /// For a built-in challenge that is the first of a unit (a group of consecutive
+    /// [`CHALLENGES`]), the title of that unit.
     pub unit: Option<Prose>,
     /// For a built-in challenge, how hard it is.
     pub difficulty: Option<Difficulty>,
@@ -86,7 +87,7 @@ pub struct Challenge {
     /// Whether a StorageClass of a well-known platform is created automatically when a PVC names
     /// it. The default is `true`.
     pub platform_classes: Option<bool>,
-    /// The contents of the files, by name.
+    /// The files that the reader's home directory starts with: the contents of each, by name.
     #[serde(default)]
     pub files: BTreeMap<String, String>,
     /// The commands that lead to the starting state.
@@ -95,7 +96,7 @@ pub struct Challenge {
     /// The names of the files that the setup has written in the cluster, and that must not be lost.
     #[serde(default)]
     pub data: Vec<String>,
-    /// The goal. Without any, the challenge is for free exploration.
+    /// The conditions that make up the goal. If there are none, the challenge has no goal.
     #[serde(default)]
     pub checks: Vec<Check>,
     /// Workarounds that pass every check, but do not count as a solution.
@@ -108,7 +109,8 @@ pub struct Challenge {
     /// Whether the picture shows only what the API server knows about the machines.
     #[serde(default)]
     pub hide_machines: bool,
-    /// The failure domains whose switches the picture shows while nothing is selected.
+    /// The names of the failure domains whose switches the picture shows while nothing is selected.
+    /// A switch is a control that runs a `sim` command, such as `sim power-off`.
     #[serde(default)]
     pub switches: Vec<String>,
     /// Hints, from the vaguest to the most specific.
@@ -137,7 +139,7 @@ pub struct Debrief {
 }
 
 impl Challenge {
-    /// Returns the source of one of the [`FREE_PLAY`] and the [`CHALLENGES`].
+    /// Returns the YAML source of the entry of [`FREE_PLAY`] or [`CHALLENGES`] that has this name.
     #[must_use]
     pub fn built_in(name: &str) -> Option<&'static str> {
         let mut all = FREE_PLAY.iter().chain(&CHALLENGES);

@@ -76,7 +76,8 @@ impl Error {
         }
     }
 
-    /// Adds what was probably meant to a failure that has no suggestion yet.
+    /// Turns an [`Error::Failed`] into an [`Error::Typo`] that suggests `meant`. Any other error is
+    /// returned unchanged.
     pub(crate) fn meaning(self, meant: impl Into<String>) -> Error {
         match self {
             Error::Failed(message) => Error::Typo(message, meant.into()),
@@ -143,7 +144,8 @@ pub(crate) fn suggestion_line(name: &str, lang: Lang) -> String {
     format!("[{}]", suggestion(name).get(lang))
 }
 
-/// Names what a shell could not simulate.
+/// Describes the program, usage or excessive work that made a shell abort, as the text of an
+/// [`Error::NotSimulated`].
 pub(crate) fn describe_abort(abort: &Abort) -> Text {
     match abort {
         Abort::UnknownProgram(path) => {

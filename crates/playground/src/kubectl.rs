@@ -51,8 +51,8 @@ use tsunagu_shell::{Call, STDERR};
 pub(crate) struct Client {
     /// The namespace of the context.
     pub(crate) namespace: Option<String>,
-    /// The chain of remote processes behind the terminal, outermost first. Each nested `ssh` or
-    /// `kubectl exec` adds one.
+    /// The chain of remote processes to which the terminal is connected, outermost first. Each
+    /// nested `ssh` or `kubectl exec` adds one.
     pub(crate) connections: Vec<ProcessId>,
     /// What `kubectl why` has left for the diagnosis to answer.
     pub(crate) question: Option<Question>,

@@ -21,6 +21,13 @@
 //!   and nodes.
 //! - The *picture* is the diagram of the cluster on the playground's page.
 //! - A *note* is a message to the reader, in square brackets, that a real cluster would not print.
+//! - The *workstation* is the simulated machine on which the reader's shell runs. It is not a node.
+//! - An *input* is one action of the reader, such as typing a command, pressing Ctrl-C or saving a
+//!   file.
+//! - A program *aborts* when it runs into something that is not simulated. It *fails* when the real
+//!   program would report an error.
+//! - The clock *catches up* after a change: it keeps advancing while the cluster's next step is
+//!   only seconds away, so that the reader sees the outcome without waiting.
 //!
 //! # Layers
 //!

@@ -1,5 +1,5 @@
 //! The bounds on a session, which may come from an untrusted link. Those on a script are in
-//! [`tsunagu_shell::limits`].
+//! [`tsunagu_shell::limits`]. Each constant is a maximum, unless it says otherwise.
 
 use tsunagu_model::time::Millis;
 pub use tsunagu_protocol::FILE_BYTES;

@@ -15,16 +15,18 @@ pub(crate) struct Notes {
 }
 
 impl Notes {
-    /// The subject of the one note that covers all images.
+    /// The subject of the note that says that no image is pulled. All images share this subject, so
+    /// the note is shown only for the first.
     pub(crate) const IMAGES: &str = "images";
 
-    /// Records the mention of a subject, and returns whether it is the first.
+    /// Records that a note about `subject` is being shown, and returns whether it is the first such
+    /// note. A subject is any key that identifies a note, so that the note is not repeated.
     pub(crate) fn is_news(&mut self, subject: &str) -> bool {
         // Looking first avoids a copy of the set, which earlier states share.
         !self.said.contains(subject) && Rc::make_mut(&mut self.said).insert(subject.into())
     }
 
-    /// Lets a subject be mentioned again.
+    /// Forgets that a note about `subject` was shown, so that it can be shown again.
     pub(crate) fn forget(&mut self, subject: &str) {
         Rc::make_mut(&mut self.said).remove(subject);
     }

@@ -15,7 +15,8 @@ pub(crate) const WORKSTATION: &str = "workstation";
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Placement {
-    /// The index of a node is its ID in the model. The reader's shell is in the zone of the first.
+    /// The nodes. The index of each is its ID in the model. The workstation is in the zone of the
+    /// first node.
     pub nodes: Vec<Machine>,
     /// The two zones that each link connects. Zones without a link always reach each other.
     #[serde(default)]
@@ -73,7 +74,8 @@ impl Placement {
         ("node-c", "zone-2"),
     ];
 
-    /// Returns the placement of a figure's cluster, in which the name of a zone can be empty.
+    /// Returns the placement of the nodes in `world`, a cluster imported from a figure in a lesson.
+    /// A node without a zone gets an empty zone name.
     pub(crate) fn of(world: &World) -> Placement {
         Placement::plain(world.nodes().map(|(_, node)| {
             let zone = node.spec.zone.as_ref().map_or("", |zone| zone.as_str());

@@ -69,7 +69,8 @@ pub(crate) const NODE_RESOURCES: [(&str, u64); 4] = [
     ("pods", 110),
 ];
 
-/// All machines. Clones share what has not changed.
+/// The state of all machines: their disks, mounts, containers and processes. Clones share the parts
+/// that have not changed.
 #[derive(Clone)]
 pub(crate) struct Runtime {
     /// The language of the messages that a real machine does not have.
@@ -229,14 +230,15 @@ impl Runtime {
         mounts.retain(|mount| !mount.is_dynamic());
     }
 
-    /// Returns the pods as their kubelets know them, which includes those that were removed by force.
+    /// Returns each pod as its kubelet last saw it. This includes pods that were force-deleted from
+    /// the API, but that their kubelet has not cleaned up yet.
     pub(crate) fn pods(&self) -> impl Iterator<Item = (PodId, &Object)> {
         self.sandboxes
             .iter()
             .map(|(id, sandbox)| (*id, &sandbox.pod))
     }
 
-    /// Returns one of [`Runtime::pods`].
+    /// Returns a pod as its kubelet last saw it, even if it was force-deleted from the API.
     pub(crate) fn pod(&self, id: PodId) -> Option<&Object> {
         self.sandboxes.get(&id).map(|sandbox| &sandbox.pod)
     }

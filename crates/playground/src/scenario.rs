@@ -9,9 +9,9 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Scenario {
-    /// gVisor nodes with Agent Sandbox, as in the guide to late binding.
+    /// gVisor nodes with Agent Sandbox, for late binding: mounting a volume into a running pod.
     LateBinding,
-    /// Stacked etcd in two sites, as in the article on voters and failure domains.
+    /// Three control plane nodes with stacked etcd, in two sites. Two of them share a hypervisor.
     Quorum,
     /// One node with host path provisioners, like minikube or k3s.
     SingleNode,

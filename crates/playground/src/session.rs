@@ -58,7 +58,7 @@ pub struct Entry {
     pub is_command: bool,
     /// What it printed.
     pub output: Output,
-    /// Whether it did more than read or wait.
+    /// Whether the input changed the cluster or a file, as opposed to only reading or waiting.
     pub is_change: bool,
     started_at: Millis,
     /// The number of checks of a guided challenge that had passed before it.

@@ -67,9 +67,10 @@ impl Terminal {
         Terminal::with_placement(Placement::default(), lang)
     }
 
-    /// Continues a figure's cluster, and writes its objects to `app.yaml`. The cluster must use
-    /// only the default namespace, and label the pods of each workload with `app=NAME`. `file` is
-    /// the name and the text of the file on its first PV.
+    /// Creates a terminal on the cluster that a figure in a lesson shows, and writes the cluster's
+    /// objects to `app.yaml`. The cluster must use only the default namespace, and label the pods
+    /// of each workload with `app=NAME`. `file` is the name and the text of the file on its first
+    /// PV.
     #[must_use]
     pub fn import(
         world: World,
@@ -119,8 +120,9 @@ impl Terminal {
         self.cluster.runtime.lang
     }
 
-    /// Returns the zone from which the next command reaches the control plane, unless that is
-    /// managed elsewhere.
+    /// Returns the zone in which the next command runs: that of the node or the pod to which the
+    /// terminal is connected, or else the workstation's. Returns `None` if the control plane is
+    /// managed, and so does not run on the cluster's nodes.
     #[must_use]
     pub fn zone(&self) -> Option<&str> {
         let domains = self.cluster.domains();

@@ -22,8 +22,10 @@ pub(crate) fn real_names<'n>(list: &str) -> SplitWhitespace<'n> {
         .split_whitespace()
 }
 
-/// Rejects a subcommand or a flag: as not simulated if it may exist, and otherwise with the real
-/// error. `path` is the full name of the built `command`, such as `kubectl rollout undo`.
+/// Returns the error for `word`, a subcommand or a flag that clap did not recognize. If the real
+/// program may accept it, it is refused as not simulated. Otherwise it gets the real error. `path`
+/// is the full name of `command`, such as `kubectl rollout undo`, and clap must have built
+/// `command`.
 pub(crate) fn unknown_argument(command: &Command, path: &str, word: &str) -> Error {
     let mut real: Vec<_> = real_names(path).collect();
     if path.starts_with("kubectl") {
@@ -101,7 +103,8 @@ pub(crate) fn unknown_value(flag: &str, value: &str) -> Error {
     Error::client(message).suggest(value, real.split(' '))
 }
 
-/// Fails unless kubectl has this argument of `-o`. Only `get` has tables.
+/// Fails unless `output` is a format that kubectl's `-o` accepts. The table formats, such as
+/// `wide`, are accepted only with `has_tables`, which is for `get`.
 pub(crate) fn check_format(output: &str, has_tables: bool) -> Result<(), Error> {
     let is_table = |format: &str| format == "wide" || format.starts_with("custom");
     let real: Vec<_> = real_names("formats")

@@ -6,7 +6,8 @@ use std::collections::BTreeMap;
 /// A request to diagnose the cluster.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Question {
-    /// A terminal session with the output of `kubectl get -A -o json`.
+    /// The cluster's objects, as a terminal transcript: a `kubectl get KINDS -A -o json` command
+    /// line, followed by its output.
     pub dump: String,
     /// The namespace to look in, or `None` for all.
     pub namespace: Option<String>,

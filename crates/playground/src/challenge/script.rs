@@ -19,7 +19,7 @@ pub enum ScriptStep {
         /// The lines.
         r#try: String,
     },
-    /// Runs a command that may fail in a second shell, whatever the terminal is doing.
+    /// Runs a command in a second shell, even if the terminal is busy. The command may fail.
     Aside {
         /// The command.
         aside: String,
@@ -42,9 +42,9 @@ pub enum ScriptStep {
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ControlKey {
-    /// Interrupts.
+    /// Ctrl-C, which interrupts the running command.
     CtrlC,
-    /// Ends the input.
+    /// Ctrl-D, which closes the standard input.
     CtrlD,
 }
 

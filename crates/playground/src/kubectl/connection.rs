@@ -14,16 +14,16 @@ use tsunagu_shell::{ProcessGroup, STDOUT, Wait};
 /// A connection to a remote process, which kubectl remembers while it waits.
 #[derive(Clone, Default)]
 pub(crate) struct Connection {
-    /// `None` if the command to attach to has already ended.
+    /// The remote process, or `None` if the container to attach to has already exited.
     pub(super) process: Option<ProcessId>,
     pub(super) sends_input: bool,
     /// Whether it is an `exec` without `-t`.
     pub(super) lacks_tty: bool,
-    /// The pod to delete afterwards.
+    /// For `kubectl run --rm`, the pod to delete when the connection ends.
     pub(super) removes: Option<Key>,
     /// The container, if the remote process is that container's main process.
     pub(super) main: Option<Place>,
-    /// If set, this function runs the process until it blocks, instead of the runtime.
+    /// The function that runs the remote process until it blocks. If `None`, the runtime runs it.
     pub(super) run: Option<Runner>,
 }
 
@@ -49,7 +49,7 @@ enum RemoteState {
 }
 
 impl Kubectl<'_, '_> {
-    /// Runs a program at a place, and passes its input and its output on.
+    /// Starts the command line `words` at `place`, and forwards its input and its output.
     pub(crate) fn connect(
         &mut self,
         place: Place,

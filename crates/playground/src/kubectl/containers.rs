@@ -22,7 +22,7 @@ pub(super) enum ContainerChoice<'a> {
     /// The container in the pod's `default-container` annotation, or else the first container. In
     /// the second case, a message is printed if the pod has other containers.
     Default,
-    /// The default one, without a message.
+    /// Like [`ContainerChoice::Default`], but no message is printed.
     QuietDefault,
 }
 
@@ -74,7 +74,8 @@ impl Kubectl<'_, '_> {
         Ok(place)
     }
 
-    /// Returns the name of the chosen container, which the pod need not have.
+    /// Returns the name of the container that `choice` refers to. Does not check that the pod has a
+    /// container with that name.
     pub(super) fn choose_container<'p>(
         &mut self,
         pod: &'p Object,

@@ -43,7 +43,7 @@ static TEMPLATES: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
     templates
 });
 
-/// Formats objects as of one time.
+/// Renders table cells and `kubectl describe` output for objects. Ages are counted up to `now`.
 #[derive(Clone, Copy)]
 pub(crate) struct Formatter<'a> {
     pub(crate) store: &'a Store,

@@ -19,14 +19,15 @@ use tsunagu_manifests::request::parse_operands;
 
 /// What a command asks the API server for, before any selector is applied.
 pub(super) struct TargetScope {
-    /// The objects that it names, which need not exist.
+    /// The objects that the command refers to by name. They need not exist.
     pub(super) keys: Vec<Key>,
-    /// The kinds that it lists.
+    /// The kinds that the command gives without a name, as in `kubectl get pods`. Their objects
+    /// have to be listed.
     pub(super) kinds: Vec<Kind>,
 }
 
 impl TargetScope {
-    /// Returns the kinds that it lists, and then the kind of each object that it names.
+    /// Returns each of `kinds`, followed by the kind of each of `keys`.
     pub(super) fn all_kinds(&self) -> impl Iterator<Item = Kind> {
         let named = self.keys.iter().map(|key| key.kind);
         self.kinds.iter().copied().chain(named)
@@ -92,8 +93,9 @@ impl Kubectl<'_, '_> {
         Ok(TargetScope { keys, kinds })
     }
 
-    /// Returns the objects in a scope that the selectors match, those of its kinds first. Reports
-    /// each name that does not exist.
+    /// Returns the objects in `scope` that match the selectors of `targets`: first the objects
+    /// listed for `scope.kinds`, then those named by `scope.keys`. Reports each name that does not
+    /// exist.
     pub(super) fn select_in(
         &mut self,
         targets: &Targets,
@@ -137,7 +139,8 @@ impl Kubectl<'_, '_> {
 }
 
 impl Targets {
-    /// Makes a type without a name select all of its objects.
+    /// Returns a copy of the targets with `--all` set if they give only a type, with no name and no
+    /// label selector.
     pub(super) fn or_all(&self) -> Targets {
         let is_type = matches!(&self.operands[..], [types] if !types.contains('/'));
         Targets {
@@ -150,8 +153,9 @@ impl Targets {
         self.selector.is_some() || !self.field_selector.is_empty()
     }
 
-    /// Removes and returns the operands from the first change on, such as `KEY=VALUE`, `KEY:EFFECT`
-    /// or `KEY-`. Fails if there is none.
+    /// Finds the first operand that describes a change, such as `KEY=VALUE`, `KEY:EFFECT` or
+    /// `KEY-`, and removes and returns it and all later operands. Fails if there is no such
+    /// operand.
     pub(super) fn take_changes(&mut self) -> Result<Vec<String>> {
         let is_change = |operand: &String| operand.contains(['=', ':']) || operand.ends_with('-');
         match self.operands.iter().position(is_change) {

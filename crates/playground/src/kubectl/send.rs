@@ -13,7 +13,8 @@ use crate::typos::check_format;
 use serde_json::Value;
 use tsunagu_printer::yaml::remove_nulls;
 
-/// The words that follow the name of an object after an update.
+/// The words that kubectl prints after the name of an updated object, such as `configured` and
+/// `unchanged`.
 #[derive(Clone, Copy)]
 pub(super) struct UpdateWords {
     pub(super) changed: &'static str,
@@ -139,7 +140,8 @@ pub(super) fn deletion(key: &Key, outcome: &str) -> String {
     }
 }
 
-/// Returns the end of a line that reports a request, with its leading space.
+/// Returns the suffix that marks a line of output as a dry run, such as ` (dry run)`. It is empty
+/// if `dry_run` is `None`.
 pub(super) fn dry_run_suffix(dry_run: Option<DryRun>) -> &'static str {
     match dry_run {
         None => "",

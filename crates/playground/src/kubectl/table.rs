@@ -59,8 +59,8 @@ impl Kubectl<'_, '_> {
             .collect()
     }
 
-    /// Formats a table for each run of objects of one kind, with blank lines between them. `kinds`
-    /// are all those that the command asks for.
+    /// Formats one table for each group of consecutive objects of the same kind, with blank lines
+    /// between the tables. `kinds` are all the kinds that the command asks for.
     pub(super) fn format_tables(
         &self,
         sightings: &[Sighting],

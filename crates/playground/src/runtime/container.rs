@@ -52,7 +52,7 @@ pub(crate) struct Container {
     /// The image as the spec named it.
     pub(super) image: String,
     pub(super) image_facts: Rc<Image>,
-    /// Empty until its first start.
+    /// The command line with which it was last started. It is empty until the first start.
     pub(super) command: Vec<String>,
     pub(super) environment: Environment,
     /// Its root file system before it ran, for finding out which files it has written since.
@@ -69,9 +69,11 @@ pub(crate) struct Container {
     /// The database that is running.
     pub(super) server: Option<Rc<Server>>,
     pub(super) probes: Probes,
-    /// The container's state when its database and its probes were last told of a change.
+    /// A snapshot of its files, free space and servers, taken when they last changed. Comparing
+    /// with it shows whether the container's probes and database need to run again.
     pub(super) observation: Option<Rc<Observation>>,
-    /// When it is killed, if it has been asked to stop for a restart.
+    /// The time at which it is killed, if it has been asked to stop for a restart and does not
+    /// exit.
     pub(super) kill_at: Option<Millis>,
     /// The process of its `postStart` hook, and later of its `preStop` hook.
     pub(super) hook: Option<ProcessId>,
@@ -146,7 +148,8 @@ impl Container {
         self.exit_code().or(self.last_exit.map(|exit| exit.code))
     }
 
-    /// Returns the log of the last run that has ended with a restart.
+    /// Returns the log for `kubectl logs --previous`: that of the run before the latest restart or,
+    /// while the container is waiting to restart, that of the run that has just ended.
     pub(crate) fn previous_log(&self) -> Option<&Log> {
         if matches!(self.state, State::Waiting { .. }) {
             Some(&self.log)

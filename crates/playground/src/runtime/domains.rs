@@ -215,7 +215,9 @@ impl FailureDomains {
         self.failure(&self.placement.nodes[node.index()].name, Supply::Power)
     }
 
-    /// Returns the value of [`crate::Question::repairs`].
+    /// Returns, for the name of each node, the `sim` commands that repair the failed domains that
+    /// contain the node, and all failed links that can be repaired. Commands that repair the node
+    /// itself are not included.
     pub(crate) fn repairs(&self) -> BTreeMap<String, Vec<String>> {
         let machines = self.placement.nodes.iter();
         machines
@@ -252,7 +254,8 @@ impl FailureDomains {
 
 /// The network. Where a node is optional, `None` stands for the workstation.
 impl FailureDomains {
-    /// Returns whether a machine reaches a node that is on.
+    /// Returns whether the node `to` has power, and the network to it is intact from the node
+    /// `from`, or from the workstation if `from` is `None`.
     pub(crate) fn reaches(&self, from: Option<NodeId>, to: NodeId) -> bool {
         self.power_failure(to).is_none() && self.has_route(from, &self.around(Some(to)))
     }

@@ -26,8 +26,8 @@ pub(super) struct Image {
     before: Option<u32>,
     #[serde(skip)]
     pub(super) release: Option<Release>,
-    /// Its base distribution, or `None` if it may have programs of its own. A tag that contains
-    /// `alpine` changes the base to Alpine.
+    /// Its base distribution, or `None` if the image may contain programs that the simulator does
+    /// not know. A tag that contains `alpine` changes the base to Alpine.
     pub(super) base: Option<Base>,
     /// The simulated programs that it adds to its base, if it is official and they are known.
     programs: Option<Vec<String>>,
@@ -35,7 +35,8 @@ pub(super) struct Image {
     pub(super) user: (u32, u32),
     /// `CMD`. By default, that is a program with the name of the image.
     pub(super) command: Vec<String>,
-    /// `ENV`, in which `MAJOR` stands for the version.
+    /// The Dockerfile's `ENV`. In `images.yaml`, `MAJOR` in a value is a placeholder for the
+    /// database's major version.
     pub(super) env: BTreeMap<String, String>,
     /// `WORKDIR`.
     pub(super) working_dir: String,
@@ -116,12 +117,13 @@ impl Image {
         }
     }
 
-    /// Returns whether its default command starts a program.
+    /// Returns whether `program` is the first word of the image's default command.
     pub(super) fn runs(&self, program: &str) -> bool {
         self.command.first().is_some_and(|word| word == program)
     }
 
-    /// Returns whether a simulated program is known to be missing.
+    /// Returns whether the real image is known not to contain `program`, although the playground
+    /// simulates that program.
     pub(super) fn lacks(&self, program: &str) -> bool {
         let has_busybox = matches!(self.base, Some(Base::Alpine | Base::BusyBox));
         let is_missing_from_base = match program {

@@ -54,11 +54,12 @@ use tsunagu_model::time::Millis;
 /// even before it is scheduled, so that the same code reports its status from the start.
 #[derive(Clone)]
 pub(super) struct PodSandbox {
-    /// The last version that the kubelet has seen. The pod can outlive its object.
+    /// The last version of the Pod object that the kubelet has seen. It is kept even if the object
+    /// is removed from the API.
     pub(super) pod: Object,
     /// Its address on the network of the pods.
     pub(super) address: String,
-    /// In the order of [`PodSpecExt::all_containers`].
+    /// The state of each container, in the order of [`PodSpecExt::all_containers`].
     pub(super) containers: Vec<Container>,
     /// The volumes by name, while they are mounted.
     pub(super) volumes: Option<BTreeMap<String, MountedVolume>>,
@@ -136,7 +137,7 @@ impl Runtime {
         self.reported.clear();
     }
 
-    /// Marks the pods that a change by a user can affect.
+    /// Queues a sync for each pod that a user's change to the store could affect.
     pub(crate) fn mark_affected(&mut self, store: &Store) {
         for (id, sandbox) in &self.sandboxes {
             if !sandbox.is_steady(store) {
@@ -145,7 +146,7 @@ impl Runtime {
         }
     }
 
-    /// Marks the pods whose timer or next probe is due.
+    /// Queues a sync for each pod whose timer or next probe is due.
     pub(super) fn mark_due(&mut self, now: Millis) {
         for (id, sandbox) in &self.sandboxes {
             let wakeup = sandbox.next_wakeup(Millis::ZERO);
@@ -159,7 +160,8 @@ impl Runtime {
         !self.dirty.is_empty()
     }
 
-    /// Returns the marked pods, each of which has to go to [`Runtime::sync_pod`].
+    /// Empties the queue of pods that need a sync, and returns them. The caller must pass each to
+    /// [`Runtime::sync_pod`].
     pub(crate) fn take_dirty_pods(&mut self) -> impl Iterator<Item = PodId> + use<> {
         std::mem::take(&mut self.dirty).into_iter()
     }

@@ -122,7 +122,8 @@ impl Runtime {
 
 /// Late binding, in which a user mounts a volume in the directory of a running pod.
 impl Runtime {
-    /// Returns what a user has mounted in the directory of a pod on its node.
+    /// Returns the mounts that were made with the `mount` command, and not by the kubelet, in the
+    /// directory of a pod on its node.
     pub(crate) fn user_mounts(&self, world: &World, id: PodId) -> Vec<&Mount> {
         let Some(pod) = self.pod(id) else {
             return Vec::new();
@@ -150,8 +151,8 @@ impl Runtime {
             .collect()
     }
 
-    /// Removes the directory of a pod as the kubelet's `os.RemoveAll` does, which descends into
-    /// every mount, and fails only at the mount point.
+    /// Removes the directory of a pod as the kubelet's `os.RemoveAll` does. That deletes the files
+    /// of any volume that is still mounted inside the directory, and leaves only the mount point.
     pub(super) fn remove_through_mounts(&mut self, world: &World, id: PodId, pod: &Object) {
         let Some(node) = node_of(world, id) else {
             return;

@@ -83,7 +83,7 @@ pub(super) fn ready_pods<'s>(
 }
 
 impl<'a> Host<'a> {
-    /// Returns the address from which its connections come.
+    /// Returns the source IP address of the connections that this host makes.
     pub(super) fn address(&self) -> String {
         if let Place::Container(id, _) = self.place
             && let Some(sandbox) = self.runtime.sandboxes.get(&id)
@@ -95,7 +95,7 @@ impl<'a> Host<'a> {
         node_address(node.unwrap_or(NodeId::from_index(0)))
     }
 
-    /// Returns whether a node is on, and the network between here and there is intact.
+    /// Returns whether `node` has power, and the network from this host to it is intact.
     pub(super) fn reaches(&self, node: NodeId) -> bool {
         let own = self.place.node(self.world);
         self.runtime.domains.reaches(own, node)

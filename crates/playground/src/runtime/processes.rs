@@ -35,7 +35,8 @@ pub(crate) struct Process {
 
 /// The process table.
 impl Runtime {
-    /// Adds a process, which runs when the cluster next settles.
+    /// Adds a process without running it. It first runs in the next [`Runtime::run_due`], unless
+    /// the caller runs it earlier.
     pub(crate) fn start(
         &mut self,
         place: Place,
@@ -67,7 +68,8 @@ impl Runtime {
         id
     }
 
-    /// Adds a process whose output the kubelet takes.
+    /// Adds a process whose output goes to the kubelet, and not to the container's log or the
+    /// terminal.
     pub(super) fn start_probe(
         &mut self,
         place: Place,
@@ -133,8 +135,8 @@ impl Runtime {
 
 /// The scheduler.
 impl Runtime {
-    /// Returns when a kubelet, or a process or a probe that started at or after `since`, next acts
-    /// by itself.
+    /// Returns the earliest time at which a kubelet's timer ends, a sleeping process wakes up or a
+    /// probe is due. Only processes and containers that started at or after `since` count.
     pub(crate) fn next_wakeup(&self, since: Millis) -> Option<Millis> {
         let processes = self
             .processes

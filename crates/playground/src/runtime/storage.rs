@@ -303,8 +303,9 @@ impl Runtime {
 
 /// Snapshots, each of which is a copy of a disk or an archive of files.
 impl Runtime {
-    /// Copies the disk of a PV, or archives its files if it has no disk with a quota. Does
-    /// nothing if its storage is gone.
+    /// Stores a snapshot of a PV under `handle`. If the PV has its own disk and its driver enforces
+    /// the volume's size, the snapshot is a copy of that disk. Otherwise it is an archive of the
+    /// PV's files. Does nothing if the PV's storage is gone.
     pub(crate) fn take_snapshot(&mut self, world: &World, volume: VolumeId, handle: &str) {
         let has_quota = world.driver_of(volume).is_some_and(enforces_size);
         let copy = match self.own_disk(volume) {
@@ -441,7 +442,8 @@ fn refusal(server: &str, path: &str, reason: Errno) -> String {
     format!("mounting {server}{path} failed, reason given by server: {reason}")
 }
 
-/// Returns the node whose name or address an NFS server such as `node-a:` has.
+/// Returns the node that acts as the NFS server `server`, which is the node's name or IP address
+/// followed by a colon, such as `node-a:`.
 pub(crate) fn serving_node(world: &World, server: &str) -> Option<NodeId> {
     let host = server.strip_suffix(':')?;
     let mut nodes = world.nodes();

@@ -29,8 +29,8 @@ struct Recorder {
 }
 
 impl Session {
-    /// Returns a challenge file that starts at the current moment, with proposed checks. It is
-    /// without the commands that only read, unless the cluster would then differ.
+    /// Returns a challenge file whose setup reproduces the current state, with proposed checks. The
+    /// setup omits the read-only commands, unless the cluster would then differ.
     ///
     /// # Errors
     /// As for [`Challenge::parse`] and [`Challenge::start`], such as for a file that is too large.
@@ -57,11 +57,11 @@ impl Session {
         Ok(format!("{}{complete}", warning.get(lang)))
     }
 
-    /// Returns a challenge file with the inputs so far as its `solution`. The rest of its text
-    /// stays.
+    /// Returns the challenge file `source` with its `solution` set to the inputs so far. The rest
+    /// of the file is unchanged.
     ///
     /// # Errors
-    /// As for [`Challenge::parse`]. The file must have its keys at the start of its lines.
+    /// As for [`Challenge::parse`]. The top-level keys of `source` must be at the start of a line.
     pub fn record_solution(&self, source: &str) -> Result<String, String> {
         let steps = |detail| self.write_down(self.origin().clone(), detail).steps;
         let mut solution = steps(Detail::Concise);

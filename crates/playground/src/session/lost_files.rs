@@ -6,8 +6,9 @@ use crate::{PodFile, Terminal, limits};
 use std::collections::BTreeSet;
 
 impl Session {
-    /// Returns the files that pods had outside PVs and that have disappeared without a copy. This
-    /// looks back to the last change or, while the data of the challenge is lost, to the start.
+    /// Returns the files that pods had outside PVs and that have disappeared without a copy. It
+    /// compares the current state with those around the last input, and with the state before the
+    /// last change. While the challenge's data is lost, it also compares with the starting state.
     #[must_use]
     pub fn lost_files(&self) -> Vec<PodFile<'_>> {
         let now = &self.terminal.cluster;

@@ -19,8 +19,8 @@ impl Session {
         })
     }
 
-    /// Returns the [`Terminal::files`](crate::Terminal::files), and those that appear with the
-    /// current step.
+    /// Returns the files for the editor, by name: the [`Terminal::files`](crate::Terminal::files),
+    /// and the files that the current step of a guided challenge hands out.
     #[must_use]
     pub fn files(&self) -> BTreeMap<String, String> {
         let mut files = self.terminal.files();
@@ -28,13 +28,14 @@ impl Session {
         files
     }
 
-    /// Returns whether a file appears with a later step.
+    /// Returns whether a later step of a guided challenge hands out a file with this name.
     pub(crate) fn is_withheld(&self, name: &str) -> bool {
         let mut later_steps = self.challenge.checks.iter().skip(self.steps_done() + 1);
         later_steps.any(|step| step.files.contains_key(name))
     }
 
-    /// Returns the files of the current step that the next input has yet to write.
+    /// Returns the files that the current step of a guided challenge hands out, and that are not in
+    /// the home directory yet. They are written there before the next input runs.
     pub(super) fn new_files(&self) -> BTreeMap<String, String> {
         let Some(step) = self.challenge.checks.get(self.steps_done()) else {
             return BTreeMap::new();

@@ -1,4 +1,4 @@
-//! Undo and redo.
+//! Undo and redo. A *rewind* is any move through the history: an undo, a redo or a seek.
 //!
 //! After an undo, the reader can run read-only commands and still redo. The session as it was after
 //! the rewind is kept aside until an input changes something, and the next undo or redo starts from
@@ -25,8 +25,8 @@ impl Session {
         self.terminal = Rc::new(terminal);
     }
 
-    /// Undoes the last command, together with the files that were saved for it. All read-only
-    /// commands since a rewind are undone as one.
+    /// Undoes the last command, together with the files that were saved for it. If only read-only
+    /// commands have run since the last undo, redo or seek, they are all undone at once.
     pub fn undo(&mut self) {
         if self.is_rewound() {
             self.return_to_rewound();

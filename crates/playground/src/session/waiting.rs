@@ -35,7 +35,7 @@ impl Session {
             && self.progress_after_waiting().count() > self.progress().count()
     }
 
-    /// Returns the progress after a [`LONG_WAIT`].
+    /// Returns the result that the checks would have if the clock advanced by [`LONG_WAIT`].
     pub(super) fn progress_after_waiting(&self) -> Progress {
         let mut later = self.clone();
         later.truncate();

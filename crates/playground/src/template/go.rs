@@ -15,7 +15,8 @@ use parse::{Control, ControlKind, Node};
 use serde_json::Value;
 use std::borrow::Cow;
 
-/// Calls a function that Go does not have. It returns `None` for a name that it does not know.
+/// A callback that adds functions to a template. It takes a function's name and arguments, and
+/// returns the result, or `None` if it does not know the name.
 pub(crate) type Functions<'f> = &'f dyn Fn(&str, &[&Value]) -> Option<Value>;
 
 /// A part of the object, which is cheap to clone, or a value that the template has computed.

@@ -73,7 +73,8 @@ impl Terminal {
         self.drive(output)
     }
 
-    /// Sends Ctrl-C to the innermost prompt, and ends the connections that it has made.
+    /// Sends Ctrl-C to the innermost connected process that has a prompt, or else to the
+    /// workstation's shell. Closes any connections nested inside that process.
     pub(super) fn interrupt(&mut self) {
         let mut kept = 0;
         for (index, process) in self.remote_processes().enumerate() {

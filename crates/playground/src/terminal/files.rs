@@ -59,7 +59,8 @@ impl Terminal {
         output
     }
 
-    /// Returns the error that `kubectl apply` would report for a file in any cluster, if any.
+    /// Returns the error that `kubectl apply` would report for a file regardless of the cluster's
+    /// state, or `None` if there is no such error.
     #[must_use]
     pub fn manifest_error(name: &str, text: &str) -> Option<String> {
         if KUSTOMIZATION_FILES.contains(&name.rsplit('/').next()?) {

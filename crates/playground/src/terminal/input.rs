@@ -10,8 +10,8 @@ use tsunagu_i18n::localized;
 use tsunagu_shell::ProcessGroup;
 
 impl Terminal {
-    /// Types one or more lines, up to the first that is not simulated. After each command that
-    /// changes the cluster, the clock runs up to the next long wait.
+    /// Types one or more lines, and stops at the first that is not simulated. After each command
+    /// that changes the cluster, the clock [catches up](crate#terms).
     pub fn run(&mut self, text: &str) -> Output {
         self.perform(&Input::Run(text.into()))
     }
@@ -41,8 +41,8 @@ impl Terminal {
         }
     }
 
-    /// Lets the clock catch up, but only if the cluster's count of changes differs from
-    /// `earlier_changes`.
+    /// Lets the clock [catch up](crate#terms), but only if a user may have changed something since
+    /// `Activity::changes` returned `earlier_changes`.
     pub(crate) fn catch_up_if_changed(&mut self, earlier_changes: usize) {
         if self.cluster.activity.changes() != earlier_changes {
             self.with_work_limit(|terminal| terminal.cluster.catch_up());

@@ -15,7 +15,8 @@ use tsunagu_model::names::NodeId;
 /// How often `ssh` can go on from one node to another.
 const MAX_LOGINS: usize = 4;
 
-/// Logs in, or continues the login of an earlier call. The connection is that of `kubectl exec`.
+/// Runs `ssh`: logs in to a node, or resumes the login that an earlier call left waiting. It uses
+/// the same [`Connection`] type as `kubectl exec`.
 pub(super) fn run(kubectl: &mut Kubectl<'_, '_>) -> Result {
     if let Some(connection) = kubectl.call.recall() {
         return kubectl.communicate(connection);

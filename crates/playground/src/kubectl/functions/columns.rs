@@ -95,7 +95,8 @@ fn subset_addresses(subset: &Value) -> Vec<String> {
         .collect()
 }
 
-/// Returns the REQUEST of a ResourceQuota, which also has the counts of objects.
+/// Returns the REQUEST column of a ResourceQuota: `RESOURCE: USED/HARD` for each resource that does
+/// not start with `limits.`, including object counts.
 pub(super) fn quota_requests(quota: &Value) -> String {
     quota_usage(quota, |resource| !resource.starts_with("limits."))
 }

@@ -8,7 +8,8 @@ use crate::objects::values::{in_units_of, milli_value};
 use crate::runtime::pod_field;
 use serde_json::{Value, json};
 
-/// Returns some containers of a pod, each with its `status` and with the pod's `metadata`.
+/// Returns the list `containers`, which is part of the spec of `pod`, with two fields added to each
+/// container: its `status`, and the pod's `metadata`.
 pub(super) fn in_pod(containers: &Value, pod: &Value) -> Value {
     let complete = |container: &Value| {
         let mut statuses = pod.all_container_statuses();

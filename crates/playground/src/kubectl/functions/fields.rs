@@ -10,7 +10,8 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use tsunagu_model::cluster::{Operator, Requirement};
 
-/// Describes a manifest with a line for each field, apart from those that head every description.
+/// Describes a manifest with a line for each field, except the name, namespace, labels and
+/// annotations, with which every description starts.
 pub(super) fn all(manifest: &Value) -> String {
     let mut rest = manifest.clone();
     for field in [meta::NAME, meta::NAMESPACE, meta::LABELS, meta::ANNOTATIONS] {
@@ -59,8 +60,8 @@ fn label(name: &str) -> String {
     title(&words).replace("Api ", "API ").replace("Uid", "UID")
 }
 
-/// Lists the annotations of a manifest in one column, apart from that of `kubectl apply`. One that
-/// is long or has several lines starts below its key.
+/// Lists the annotations of a manifest in one column, except `last-applied-configuration`. A value
+/// that is long or has several lines starts on the line below its key.
 pub(super) fn annotations(manifest: &Value) -> String {
     const MAX_LENGTH: usize = 140;
     let mut lines = Vec::new();

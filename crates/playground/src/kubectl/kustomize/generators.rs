@@ -18,7 +18,7 @@ use serde_json::{Map, Value, json};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
-/// An item of either list.
+/// An item of a kustomization's `configMapGenerator` or `secretGenerator`.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Generator {

@@ -232,7 +232,8 @@ fn is_dump(objects: &[Result<FileObject>]) -> bool {
         && readable.any(|object| !object.manifest.uid().is_empty() && is_generated(object))
 }
 
-/// Adds the annotation from which the next `kubectl apply` learns what was removed.
+/// Stores a manifest in its own `last-applied-configuration` annotation, from which the next
+/// `kubectl apply` learns which fields were removed.
 pub(super) fn remember_configuration(manifest: &mut Value) {
     // kubectl reads the annotations as strings, so a null one becomes empty.
     if let Some(Value::Object(annotations)) = manifest.pointer_mut(meta::ANNOTATIONS) {

@@ -33,8 +33,9 @@ impl Kubectl<'_, '_> {
         self.create_and_report(&key, manifest, &args.sending, "created")
     }
 
-    /// Completes a manifest that was made from flags with its kind and its name, and returns its
-    /// key. The manifest has a namespace only if `-n` is given, which shows in a dry run.
+    /// Adds the `apiVersion`, the kind and the name to a manifest that was built from flags, and
+    /// returns the object's key. As a dry run shows, the manifest gets a namespace only if `-n` is
+    /// given.
     pub(super) fn identify(&self, manifest: &mut Value, kind: Kind, name: &str) -> Result<Key> {
         let namespace = self.namespace.as_ref().filter(|_| kind.is_namespaced());
         let identity = json!({

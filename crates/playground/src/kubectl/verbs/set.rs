@@ -39,7 +39,8 @@ impl Kubectl<'_, '_> {
         })
     }
 
-    /// Carries out each `NAME=VALUE` and `NAME-` in the container of this name.
+    /// Sets each `NAME=VALUE` and removes each `NAME-` in the environment of the container named
+    /// `container`, or of all containers if that is `*`.
     pub(super) fn set_env(&mut self, mut args: Changes, container: &str) -> Result {
         let changes = args.targets.take_changes()?;
         let mut variables = Vec::new();

@@ -17,7 +17,8 @@ use tsunagu_model::time::Millis;
 use tsunagu_printer::yaml;
 
 impl Kubectl<'_, '_> {
-    /// Asks about the selected objects, or without operands about everything.
+    /// Stores a [`Question`] about the selected objects in the client. Without operands or a
+    /// selector, the question is not limited to particular objects.
     pub(super) fn why(&mut self, mut targets: Targets) -> Result {
         if refers_to_pods(&targets) {
             targets.operands.insert(0, "pods".into());

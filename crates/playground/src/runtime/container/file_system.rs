@@ -32,7 +32,8 @@ pub(in crate::runtime) const NGINX_FILES: [(&str, &str); 2] = [
     ),
 ];
 
-/// Returns the root file system of a container of a pod, whose status must have its address.
+/// Returns the root file system for a new container of `pod`. The pod's status must already have
+/// its `podIP`, which is written to `/etc/hosts`.
 pub(in crate::runtime) fn file_system(pod: &Object, image: &Image, now: Millis) -> Disk {
     let now = to_unix(now);
     let mut disk = Disk::linux(hostname(pod), now);

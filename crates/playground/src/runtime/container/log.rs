@@ -3,7 +3,7 @@
 use crate::limits::LOG_BYTES;
 use tsunagu_shell::Data;
 
-/// The end of what a container has printed.
+/// The most recent output of a container. Older output is dropped by rotation.
 #[derive(Clone, Default)]
 pub(crate) struct Log {
     data: Data,

@@ -18,7 +18,8 @@ const MAX_BACKOFF_SECONDS: u64 = 300;
 const BACKOFF_RESET: Millis = Millis::minutes(10);
 
 impl PodSync<'_> {
-    /// Takes each container as far as it can go now.
+    /// Starts, restarts or ends each container until nothing more can happen to it at this instant,
+    /// and runs the probes that are due.
     pub(super) fn sync_containers(&mut self) {
         let object = self.object.clone();
         let mut may_start = true;

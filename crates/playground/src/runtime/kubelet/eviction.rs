@@ -65,8 +65,9 @@ impl PodSync<'_> {
 }
 
 impl Runtime {
-    /// Says which limit a pod exceeds, if any: the `sizeLimit` of an emptyDir, or the sum of its
-    /// containers' `ephemeral-storage`, against which the emptyDirs and their own files count.
+    /// Returns the eviction message if a pod exceeds a storage limit: the `sizeLimit` of an
+    /// emptyDir, or the sum of its containers' `ephemeral-storage` limits. Both the emptyDirs and
+    /// the containers' root file systems count toward that sum.
     pub(in crate::runtime) fn eviction_message(&self, id: PodId) -> Option<String> {
         let sandbox = self.sandboxes.get(&id)?;
         let used = |disk: &str, path: &str| self.disks.get(disk).map_or(0, |disk| disk.used(path));

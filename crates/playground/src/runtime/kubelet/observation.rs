@@ -11,7 +11,8 @@ use tsunagu_databases::Server;
 use tsunagu_model::cluster::World;
 use tsunagu_shell::{Disk, Mount, View};
 
-/// All that a server or a suspended probe can notice of its container.
+/// A snapshot of everything in a container that can affect its database server or the result of a
+/// suspended probe: the files, the free space and the running programs.
 pub(in crate::runtime) struct Observation {
     files: View,
     /// The free bytes of each mount.

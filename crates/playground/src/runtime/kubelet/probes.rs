@@ -1,7 +1,8 @@
 //! Schedules the startup, liveness and readiness probes of a container, and acts on their results.
 //!
-//! A probe is suspended if its result confirms its current verdict and depends only on its own
-//! container. It resumes when [`super::observation`] detects a change in that container.
+//! A probe is *suspended*, which means that it is no longer run, if its latest result agrees with
+//! its current state (passing or failing) and depends only on its own container. It resumes when
+//! [`super::observation`] detects a change in that container.
 //!
 //! Source: Kubernetes v1.34 `pkg/kubelet/prober/worker.go`.
 

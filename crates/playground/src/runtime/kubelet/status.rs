@@ -18,7 +18,9 @@ use tsunagu_model::time::Millis;
 use tsunagu_printer::unschedulable_message;
 use tsunagu_printer::yaml::{remove_nulls, timestamp};
 
-/// The parts of a sandbox on which the status of its pod depends.
+/// A snapshot of the kubelet's state for a pod (its [`PodSandbox`]), reduced to the values that the
+/// pod's status is computed from. A sync compares the snapshots from its start and its end, and
+/// need not recompute the status if they are equal.
 #[derive(PartialEq)]
 pub(super) struct SandboxSummary {
     has_volumes: bool,
@@ -53,9 +55,10 @@ impl PodSandbox {
 }
 
 impl PodSync<'_> {
-    /// Returns the summary of the sandbox that the stored status reflects, or `None` if the Pod
-    /// object or the model has changed since that status was written. Call this before the sync
-    /// changes the sandbox.
+    /// Returns a snapshot of the pod's containers and volumes, provided that the status in the
+    /// store is up to date with them. Returns `None` if the status must be recomputed anyway,
+    /// because it was never written, or the Pod object or the pod in the model has changed since.
+    /// Call this at the start of a sync, before anything changes.
     pub(super) fn reported_state(&self) -> Option<SandboxSummary> {
         let sandbox = self.sandbox();
         let is_reported = self.runtime.reported.contains(&self.id);

@@ -20,7 +20,8 @@ use tsunagu_shell::{Abort, Call, Environment, Files, Result, Stop};
 /// How the directories of the servers' Unix sockets end. They may start with `/var`.
 const SOCKET_DIRECTORIES: [&str; 2] = ["/run/postgresql", "/run/mysqld"];
 
-/// Runs a client or a server. In the image of a database, says once that it is a stand-in.
+/// Runs a database client or server. If the container has a database image, also adds a note, once
+/// per session, that the database is only a stand-in.
 pub(super) fn run(host: &mut Host<'_>, call: &mut Call<'_>) -> Result {
     if let Some(container) = host.container()
         && let Some(Release { product, .. }) = container.image_facts.release

@@ -26,7 +26,7 @@ const SHARED_MEMORY_BYTES: u64 = 64 << 20;
 /// The container whose mounts are to be made.
 pub(in crate::runtime) struct MountRequest<'a> {
     pub(in crate::runtime) spec: &'a Value,
-    /// For `subPathExpr`.
+    /// The container's environment, with whose variables `subPathExpr` is expanded.
     pub(in crate::runtime) environment: &'a Environment,
     pub(in crate::runtime) root: Mount,
     /// The `VOLUME` of its image.

@@ -67,7 +67,8 @@ pub(crate) fn unprocessed(volume: &str, error: &str) -> String {
     )
 }
 
-/// Returns the kubelet's error after `mount` has printed `output`.
+/// Returns the kubelet's error message for a failed `mount -t FORMAT OPERANDS` that printed
+/// `output`. `spec` supplies the mount options.
 pub(super) fn mount_failed(spec: &Value, format: &str, operands: &str, output: &str) -> String {
     let mut options = mount_options(spec).collect::<Vec<_>>().join(",");
     if !options.is_empty() {

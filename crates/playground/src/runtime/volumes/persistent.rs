@@ -121,7 +121,9 @@ impl<'a> Mounter<'a> {
         self.directory("csi") + "/mount"
     }
 
-    /// Opens the source in the spec of a PV or in a volume. A new host path gets `mode`.
+    /// Returns a mount of the disk, NFS export or host path that `spec` refers to. `spec` is the
+    /// spec of a PV, or a volume of a pod. If a host directory has to be created, it gets the
+    /// permissions `mode`.
     pub(super) fn open_source(&mut self, spec: &Value, mode: u32) -> Result<Mount, MountError> {
         let mut mount = match Source::of(spec) {
             Source::Disk(name) => Mount::root(name),

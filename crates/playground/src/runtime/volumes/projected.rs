@@ -48,7 +48,9 @@ impl Payload {
 }
 
 impl Mounter<'_> {
-    /// Writes the files of a volume of one `kind`, unless the `old` mount has them already.
+    /// Mounts a volume whose `kind` is `configMap`, `secret`, `downwardAPI` or `projected`, and
+    /// whose settings are `source`. If its existing mount `old` already has the current files,
+    /// returns that mount instead.
     pub(super) fn mount_projection(
         &mut self,
         kind: &str,

@@ -12,8 +12,8 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 
-/// Calls a function that returns one of its arguments or a part of one, and so need not copy the
-/// object. Returns `None` for any other function.
+/// Calls `and`, `or` or `index`. These return one of their arguments or a part of one, and so need
+/// not copy the object. Returns `None` for any other function.
 pub(super) fn select<'v>(name: &str, arguments: &[Datum<'v>]) -> Option<Datum<'v>> {
     let selected = match name {
         "and" => arguments.iter().find(|argument| !is_true(argument)),

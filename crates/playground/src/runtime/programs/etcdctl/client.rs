@@ -15,12 +15,12 @@ pub(super) const DEADLINE: &str = "context deadline exceeded";
 const CLIENT_PORT: &str = "2379";
 const PEER_PORT: &str = "2380";
 
-/// The client of one call.
+/// The connection to etcd that one etcdctl command uses.
 pub(super) struct EtcdClient<'a> {
     host: &'a Host<'a>,
     domains: &'a FailureDomains,
     etcd: &'a quorum::World,
-    /// Each is `[SCHEME://]HOST:PORT`. There is at least one.
+    /// The endpoints to contact, each as `[SCHEME://]HOST:PORT`. There is at least one.
     pub(super) endpoints: Vec<String>,
 }
 

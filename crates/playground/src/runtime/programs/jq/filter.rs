@@ -72,8 +72,8 @@ impl<'a> HasLut<'a, JqState> for &'a JqState {
     }
 }
 
-/// Returns a filter that has to be run with the values of `variables`, in that order. Fails if the
-/// program is invalid, and aborts if only jq could run it.
+/// Compiles `program` to a filter, which must be run with the values of `variables`, in that order.
+/// Fails if the program is invalid, and aborts if it uses a feature that jq has but jaq lacks.
 pub(super) fn compile(
     call: &mut Call<'_>,
     program: &str,
