@@ -142,7 +142,8 @@ pub(crate) fn request<T>(
     Ok(answer)
 }
 
-/// Asks for a password. While it waits, the client is started again for each new input.
+/// Asks for a password. If none has been entered yet, the call ends with a wait for input, and the
+/// client later runs again from its start.
 pub(crate) fn read_password(call: &mut Call<'_>, prompt: &str) -> Attempt<String> {
     const INTERRUPTED: u8 = 130;
     // The real clients ask at the terminal even if their input is redirected.

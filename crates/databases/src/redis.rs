@@ -76,7 +76,8 @@ pub(crate) fn tick(server: &mut Server, files: &mut Files<'_>) {
         .min();
 }
 
-/// Stops, unless the final snapshot fails.
+/// Shuts the server down, after saving a snapshot if `snapshot` calls for one. If saving fails, the
+/// server keeps running.
 pub(crate) fn shut_down(server: &mut Server, files: &mut Files<'_>, snapshot: FinalSnapshot) {
     let now = files.now();
     server.log(now, "* User requested shutdown...");

@@ -8,7 +8,7 @@ use tsunagu_shell::{Data, Errno, Files};
 
 const HEADER: &str = "# The rows of a stand-in. A real server has another format.\n";
 
-/// The text of each value, or `None` for `NULL`.
+/// The cells of a row. A *cell* is the text of one value, or `None` for `NULL`.
 pub(crate) type Row = Vec<Option<String>>;
 
 /// A file that could not be written.

@@ -16,7 +16,8 @@ pub(crate) const UNFINISHED: &str = ".unfinished";
 /// A new data directory, on which the init scripts have yet to run.
 pub(crate) struct Initialized {
     pub(crate) server: Server,
-    /// The command that runs the file `$f`.
+    /// The shell command that runs a SQL init script with the database's client. It takes the
+    /// script's path from `$f`.
     pub(crate) client: String,
     /// The line that is printed after the init scripts.
     pub(crate) done: String,

@@ -179,19 +179,19 @@ pub struct Call<'a> {
     pub(crate) prompt: Option<Prompt>,
 }
 
-/// What a built-in command asks of its process.
+/// What a program asks its process to do after the call has returned.
 pub(crate) enum Request {
     Exit,
     Return,
     Break(usize),
     Continue(usize),
-    /// Makes variables local to the function, and then assigns them.
+    /// Makes variables local to the running shell function, and then assigns them.
     Local(Vec<(String, Option<String>)>),
     Trap {
         signals: Vec<String>,
         script: String,
     },
-    /// Runs a script in this process. `return` can leave it if it is a file.
+    /// Runs a script in this process. If `is_file` is set, `return` ends the script.
     Source {
         script: String,
         is_file: bool,
@@ -207,7 +207,7 @@ pub(crate) enum Request {
         task: Task,
         deadline: Option<u64>,
     },
-    /// Waits for these jobs, or for all if there are none.
+    /// Waits for the background jobs with these PIDs, or for all jobs if the list is empty.
     WaitForJobs(Vec<u32>),
     Kill(Vec<u32>),
 }
@@ -260,7 +260,8 @@ impl Call<'_> {
         self.status = 1;
     }
 
-    /// Fails with an exit code other than 1.
+    /// Sets the exit code to `status`, and returns a [`Stop::Failed`] with `message`. Use it to
+    /// fail with an exit code other than 1.
     pub fn fail(&mut self, status: u8, message: impl Display) -> Stop {
         self.status = status;
         Stop::failed(message)
@@ -293,7 +294,8 @@ impl Call<'_> {
         self.memory.as_ref()?.downcast_ref().cloned()
     }
 
-    /// Ends a call that has consumed the input so far, and waits if more can arrive.
+    /// Returns `Ok` if the standard input is closed and fully read, and otherwise a wait for more
+    /// input. A program such as `cat` returns this after it has handled what has arrived.
     pub(crate) fn wait_for_more(&self) -> Result {
         if self.input.is_closed && self.input.data.is_empty() {
             Ok(())

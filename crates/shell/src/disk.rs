@@ -90,7 +90,8 @@ impl Inode {
         Inode::new(Content::File(Rc::new(data.into())), mode, modified)
     }
 
-    /// Creates a block device of the root user. It holds what has been written to its start.
+    /// Creates a block device of the root user. The inode stores the bytes that have been written
+    /// from the start of the device, and the rest of the device reads as zeros.
     #[must_use]
     pub fn block_device(modified: u64) -> Inode {
         Inode::file("", BLOCK_DEVICE | 0o660, modified)

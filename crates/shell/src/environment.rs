@@ -34,11 +34,12 @@ pub struct Environment {
     /// Whether it has entered the mount namespace of its host, as with `nsenter`.
     pub is_in_host_namespace: bool,
     /// The mount that the working directory resolved to when it was entered. After a change of
-    /// directory, it is `None` until the next step.
+    /// directory, it is `None` until the process runs its next [frame](crate::process::Frame).
     pub(crate) directory_mount: Option<Rc<Mount>>,
     /// The permissions that new files do not get.
     pub umask: u32,
-    /// The state behind `$RANDOM`, which differs in every step.
+    /// The seed of `$RANDOM` and `/dev/urandom`. The scheduler keeps replacing it as the process
+    /// runs.
     pub seed: u64,
     pub(crate) variables: Rc<BTreeMap<Rc<str>, Variable>>,
     pub(crate) shell: Rc<ShellState>,
@@ -58,7 +59,8 @@ pub(crate) struct ShellState {
     pub(crate) name: String,
     /// `$1` and so on.
     pub(crate) arguments: Vec<String>,
-    /// The letters of `set` that are on. `p` stands for `pipefail`.
+    /// The letters of the shell options that are on, such as `e` after `set -e`. `p` stands for
+    /// `pipefail`.
     pub(crate) options: String,
     pub(crate) functions: BTreeMap<String, Command>,
     pub(crate) aliases: BTreeMap<String, String>,

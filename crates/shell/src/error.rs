@@ -10,9 +10,10 @@ pub type Result<T = ()> = std::result::Result<T, Stop>;
 pub enum Stop {
     /// It failed with this message, which the shell prints after the program's name.
     Failed(String),
-    /// Like [`Stop::Failed`], with the name that was probably meant.
+    /// Like [`Stop::Failed`], for a mistyped name. It has the message, and then the name that was
+    /// probably meant.
     Typo(String, String),
-    /// It has to be called again.
+    /// It is blocked, and has to be called again once the wait is over.
     Wait(Wait),
     /// The simulation cannot go on.
     Abort(Abort),
@@ -25,13 +26,14 @@ pub enum Wait {
     Input,
     /// This time, in Unix milliseconds.
     Until(u64),
-    /// This time, at which it checks for changes, as `tail -f` does. It never ends by itself.
+    /// This time, in Unix milliseconds, at which the program next checks for changes, as `tail -f`
+    /// does. Such a program never ends by itself.
     Poll(u64),
     /// Nothing that will ever happen.
     Forever,
 }
 
-/// The reason why a group cannot be simulated any further.
+/// The reason why a [`ProcessGroup`](crate::ProcessGroup) cannot be simulated any further.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Abort {
     /// It runs this program, which does not exist here.
@@ -64,7 +66,8 @@ impl Stop {
     }
 }
 
-/// Ends a step early. The caller has pushed the frames with which the process continues at once.
+/// Not a failure: returning it ends the current [`Step`](crate::step::Step) early. The process
+/// continues at once with the [frames](crate::process::Frame) that the caller has pushed.
 pub(crate) const END_OF_STEP: Stop = Stop::Wait(Wait::Until(0));
 
 /// The reason why a file operation failed. It is displayed as by `strerror`.

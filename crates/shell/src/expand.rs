@@ -1,8 +1,8 @@
 //! Expands words: parameters, substitutions, arithmetic, field splitting and globs.
 //!
-//! A command substitution can sleep, so it cannot run inside these functions. The expansion stops
-//! at the first one that has no result yet. The process runs it, and then expands the whole command
-//! again, on a fresh copy of its environment.
+//! A command substitution, `$(…)`, can sleep, so it cannot run inside these functions. The
+//! expansion stops at the first substitution that has no output yet. The process runs that
+//! substitution, and then expands the whole command again, on a fresh copy of its environment.
 
 use crate::arithmetic;
 use crate::disk::join;
@@ -24,9 +24,11 @@ pub(crate) struct Expander<'a> {
     pub(crate) status: u8,
     /// `$$`
     pub(crate) pid: u32,
-    /// The outputs of the substitutions that have run.
+    /// The outputs of this command's `$(…)` substitutions that have already run, in order. The
+    /// expansion takes the next output at each substitution that it reaches.
     pub(crate) outputs: std::slice::Iter<'a, String>,
-    /// The substitution at which the expansion stopped.
+    /// The command inside the first `$(…)` that has no output yet, if the expansion has stopped at
+    /// one. The process must run it, and then expand again.
     pub(crate) needed: Option<Command>,
 }
 

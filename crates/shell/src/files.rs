@@ -52,7 +52,8 @@ pub struct Files<'a> {
     unreachable: Option<Mount>,
     environment: Environment,
     now: u64,
-    /// The step count, which continues from the steps that the group has taken in this run.
+    /// The work done so far, in [steps](limits::STEPS). It includes the earlier steps of the
+    /// current [`ProcessGroup::run`](crate::ProcessGroup::run).
     pub(crate) steps: Cell<u64>,
     /// The seed of `/dev/urandom`.
     pub(crate) seed: u64,
@@ -128,8 +129,8 @@ impl<'a> Files<'a> {
         locate(self.unreachable.as_slice(), path).or_else(|_| locate(self.mounts, path))
     }
 
-    /// Returns a mount of what a path leads to, as for `mount --bind`. Its target is that path,
-    /// resolved. The last component need not exist.
+    /// Returns the mount that `mount --bind` would create with `path` as both its source and its
+    /// target, after resolving symbolic links. The last component need not exist.
     pub fn bind(&self, path: &str) -> Result<Mount> {
         let target = self.resolve(path, true)?;
         let (mount, source) = self.locate(&target)?;
@@ -270,8 +271,8 @@ impl<'a> Files<'a> {
         self.spend(names.len() as u64).map(|()| names)
     }
 
-    /// Returns a path and everything below it, directories first. A directory
-    /// that cannot be read is followed by its error. Symbolic links are not followed.
+    /// Returns a path and everything below it, each directory before its contents. A directory that
+    /// cannot be read is followed by its error. Symbolic links are not followed.
     #[must_use]
     pub fn walk(&self, path: &str) -> Vec<Entry> {
         let (mut found, mut pending) = (Vec::new(), vec![(path.to_owned(), 0)]);
@@ -349,7 +350,8 @@ impl<'a> Files<'a> {
             .map(|()| data)
     }
 
-    /// Returns the inode of an entry, if the user may read it. A device becomes a file.
+    /// Returns the inode of an entry with its contents, for copying. Fails for a file that the user
+    /// may not read. A device becomes a regular file with the bytes that reading it gives.
     pub fn load(&self, entry: &Entry) -> Result<Inode> {
         let mut inode = entry.inode.clone()?;
         if matches!(inode.content, Content::File(_) | Content::Device) {
@@ -582,7 +584,8 @@ impl<'a> Files<'a> {
         ))
     }
 
-    /// Returns the name of an ID in `/etc/passwd` or `/etc/group`.
+    /// Returns the name of the user or group with this ID. `database` is `/etc/passwd` or
+    /// `/etc/group`.
     #[must_use]
     pub fn account_name(&self, database: &str, id: u32) -> Option<String> {
         Some(self.accounts(database).into_iter().find(|it| it.1 == id)?.0)

@@ -16,26 +16,29 @@ const INTERRUPTED: u8 = 130;
 /// A program and its descendants.
 #[derive(Clone)]
 pub struct ProcessGroup {
-    /// Whether a loop that only looks at files and sleeps for up to a second is suspended. It then
-    /// has no [`ProcessGroup::next_wakeup`], and goes on in the first run after a file has changed.
+    /// Whether to suspend a polling loop, which only looks at files and sleeps for up to a second.
+    /// A suspended loop has no [`ProcessGroup::next_wakeup`], and resumes in the first
+    /// [`ProcessGroup::run`] after a file has changed.
     pub suspends_polling: bool,
     /// Whether a shell script starts the program, instead of a container runtime.
     pub has_entry_point: bool,
     /// Whether the output is not a terminal even if the input is, as with `docker exec -i`.
     pub is_output_piped: bool,
-    /// Counts side effects, such as output and file writes. An iteration of a loop that has any is
-    /// not mere polling.
+    /// Counts side effects, such as output and file writes. A loop is
+    /// [suspended](ProcessGroup::suspends_polling) only if its iterations leave this count
+    /// unchanged.
     pub(crate) effects: u64,
-    /// While a process runs, its entry is `None`.
+    /// The processes that have not ended. The entry of the one that is running is `None`, because
+    /// the scheduler has taken it out.
     pub(crate) processes: BTreeMap<Pid, Option<Box<Process>>>,
-    /// The processes that have ended, until somebody waits for them.
+    /// The exit code of each process that has ended, until another process waits for it.
     pub(crate) exit_codes: BTreeMap<Pid, u8>,
     pub(crate) pipes: BTreeMap<PipeId, Pipe>,
     /// The last ID of a process or a pipe.
     last_id: u32,
     output: Vec<(usize, Data)>,
     output_bytes: u64,
-    /// The steps of the current run.
+    /// The work done in the current [`ProcessGroup::run`], in [steps](limits::STEPS).
     pub(crate) steps: u64,
     pub(crate) abort: Option<Abort>,
     pub(crate) exec_error: Option<(String, Option<String>)>,
@@ -45,9 +48,10 @@ pub struct ProcessGroup {
 #[derive(Clone, Default)]
 pub(crate) struct Pipe {
     pub(crate) input: Input,
-    /// The process whose end closes the pipe.
+    /// The process that writes to the pipe. When it ends, the reader gets the end of its input.
     pub(crate) writer: Option<Pid>,
-    /// The process whose end breaks the pipe.
+    /// The process that reads from the pipe. Once it has ended, a process that writes to the pipe
+    /// exits, as after SIGPIPE.
     pub(crate) reader: Option<Pid>,
 }
 
@@ -315,7 +319,8 @@ impl ProcessGroup {
         self.exit_codes.insert(LEADER, status);
     }
 
-    /// Adds to the output, and returns how many bytes have not been taken.
+    /// Appends to the group's output, and returns how many bytes now wait for
+    /// [`ProcessGroup::take_output`].
     pub(crate) fn print(&mut self, descriptor: usize, data: &Data) -> u64 {
         self.effects += 1;
         match self.output.last_mut() {

@@ -77,7 +77,8 @@ pub(crate) fn tokens(tokens: &[Token]) -> Result<u64> {
     Ok(steps)
 }
 
-/// Checks a text for the parser of words. In a here-document, only substitutions have quotes.
+/// Checks a text for the parser of words. If `is_document` is set, the text is a here-document, in
+/// which quotes are special only inside substitutions.
 pub(crate) fn word(text: &str, is_document: bool) -> Result<u64> {
     // What closes each open construct, and how often the parser may read its contents.
     let mut open: Vec<(char, u64)> = Vec::new();

@@ -6,7 +6,8 @@ use brush_parser::{TokenizerError, TokenizerOptions, uncached_tokenize_str, unqu
 
 /// Starts the placeholder word for a here-document. The index of the document follows.
 pub(crate) const DOCUMENT: char = '\u{1}';
-/// Stands for `<<` in arithmetic.
+/// The placeholder for the shift operator `<<` in arithmetic, so that the tokenizer does not take
+/// it for the start of a here-document.
 pub(crate) const SHIFT: &str = "\u{2}";
 
 #[derive(Clone)]
@@ -17,13 +18,14 @@ pub(crate) struct Document {
 }
 
 pub(crate) enum Extracted {
-    /// The script, with a here-string of [`DOCUMENT`] for each here-document.
+    /// The script, in which each here-document is replaced by `<<<`, [`DOCUMENT`] and its index.
     Script(String),
     /// A document has not reached this delimiter yet.
     Unterminated(String),
 }
 
-/// Moves the here-documents to `documents`. `check` is called before a text is tokenized.
+/// Moves the here-documents of `script` to `documents`, and returns the remaining script. `check`
+/// is called with each text that is about to be tokenized, and can reject it.
 pub(crate) fn extract(
     script: &str,
     documents: &mut Vec<Document>,

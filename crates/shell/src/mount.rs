@@ -4,7 +4,7 @@ use crate::disk::{Disk, Disks, Inode, strip_directory};
 use crate::error::Errno;
 use std::rc::Rc;
 
-/// The type of file system of everything that is reached over the network.
+/// The file system type of an NFS mount, as `mount` shows it.
 pub const NFS: &str = "nfs4";
 
 /// A directory or file of a disk that appears at another path.
@@ -23,7 +23,8 @@ pub struct Mount {
     pub is_read_only: bool,
     /// Further options, separated by commas. They are only shown.
     pub options: Rc<str>,
-    /// The NFS server, such as `node-a:`, if the disk is that machine's own and not a share.
+    /// The NFS server, such as `node-a:`, if this mounts a directory that the server exports from
+    /// its own local disk. It is `None` if the disk is itself an NFS share.
     pub server: Option<Rc<str>>,
 }
 
@@ -42,7 +43,8 @@ impl Mount {
         }
     }
 
-    /// Returns whether it has an [`id`](Mount::id).
+    /// Returns whether the mount can come or go while processes run, which means that its
+    /// [`id`](Mount::id) is not 0.
     #[must_use]
     pub fn is_dynamic(&self) -> bool {
         self.id != 0

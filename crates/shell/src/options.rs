@@ -26,7 +26,7 @@ impl Call<'_> {
         self.parse_options(self.arguments, spec)
     }
 
-    /// Parses some of the arguments.
+    /// Like [`Call::options`], but parses `arguments` instead of the call's own arguments.
     ///
     /// # Errors
     /// Fails like [`Call::options`].

@@ -7,8 +7,9 @@ use crate::mount::Mount;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The longest iteration that is suspended, in milliseconds. The loop goes on as soon as a file
-/// changes, so it can resume up to this much earlier than a real loop would.
+/// The longest time that one iteration of a polling loop can take for the loop to be suspended, in
+/// milliseconds. The loop resumes as soon as a file changes, which can be up to this much earlier
+/// than a real loop would notice.
 pub(crate) const MAX_PERIOD: u64 = 1_000;
 
 /// The programs that depend on nothing but their arguments, their input and the files.
@@ -53,7 +54,7 @@ impl View {
     }
 }
 
-/// The start of an iteration of a loop.
+/// What is recorded at the start of a loop's iteration, to find out whether the loop only polls.
 #[derive(Clone)]
 pub(crate) struct Iteration {
     pub(crate) started_at: u64,

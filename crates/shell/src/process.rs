@@ -16,7 +16,7 @@ use std::rc::Rc;
 pub(crate) type Pid = u32;
 pub(crate) type PipeId = u32;
 
-/// The first process. PID 1 is left to the [`System`](crate::System).
+/// The PID of a group's first process. PID 1 is left to the [`System`](crate::System).
 pub(crate) const LEADER: Pid = 7;
 /// The pipe that holds the input of the group.
 pub(crate) const CONSOLE: PipeId = 0;
@@ -34,9 +34,11 @@ pub(crate) struct Process {
     /// `$?`
     pub(crate) status: u8,
     pub(crate) blocker: Option<Blocker>,
-    /// The outputs of the substitutions in the command that is being expanded.
+    /// The outputs of the `$(…)` substitutions that have run so far for the command that is being
+    /// expanded.
     pub(crate) substitutions: Vec<String>,
-    /// The exit code of the last of those substitutions.
+    /// The exit code of the last `$(…)` substitution in the current command. It becomes `$?` if the
+    /// command has no program, as in `x=$(false)`.
     pub(crate) substitution_status: u8,
     /// The handler of each signal, such as `EXIT`.
     pub(crate) traps: BTreeMap<String, String>,
@@ -44,7 +46,8 @@ pub(crate) struct Process {
     pub(crate) prompt: Option<Prompt>,
     pub(crate) is_interactive: bool,
     pub(crate) is_background: bool,
-    /// Whether the handler of `TERM` runs once the current command has ended.
+    /// Whether SIGTERM has arrived, and its `trap` handler is waiting for the current command to
+    /// end.
     pub(crate) has_pending_trap: bool,
     /// Whether it is a subshell in a condition, where `set -e` has no effect.
     pub(crate) is_tested: bool,
@@ -64,7 +67,8 @@ pub(crate) enum Stream {
 #[derive(Clone)]
 pub(crate) enum Blocker {
     Wait(Wait),
-    /// A change of a pipe that has this many unread bytes.
+    /// New input on this pipe, or its closing. The number is how many unread bytes the pipe had
+    /// when the process blocked.
     Pipe(PipeId, u64),
     /// The end of a child, or a deadline.
     Child(Pid, Option<u64>),
@@ -77,13 +81,14 @@ pub(crate) enum Frame {
     /// Reads, parses and runs one command after another.
     Script(Script),
     Run(Command),
-    /// Runs the commands from this index on.
+    /// Runs the commands of a list, from this index on.
     List(Rc<[Command]>, usize),
     Branch(Branches),
     Negate,
-    /// Follows the condition of a loop. The number is the status of the last iteration.
+    /// Comes after the condition of a loop, and runs the body if the condition has succeeded.
+    /// Otherwise, the loop ends with the `u8`, which is the exit code of its last iteration.
     WhileTested(Rc<Loop>, u8, Option<Iteration>),
-    /// Follows the body of a loop.
+    /// Comes after the body of a loop, and starts the next iteration.
     While(Rc<Loop>, Option<Iteration>),
     /// Runs the body for the values from the index `next` on.
     For {
@@ -93,12 +98,14 @@ pub(crate) enum Frame {
         body: Command,
     },
     Program(Rc<[String]>, Memory),
-    /// Waits for a pipeline, and kills it at the deadline.
+    /// Waits for child processes, such as those of a pipeline. Kills them at the deadline, if there
+    /// is one, which is in Unix milliseconds.
     Children(Vec<Pid>, Option<u64>),
     /// Waits for a command substitution.
     Capture(Pid, PipeId),
     RestoreStreams(Streams),
-    /// Ends a function or a sourced file, and restores the caller's arguments if it had its own.
+    /// Ends a function or a sourced file. For a function, it has the caller's `$1`, `$2` and so on,
+    /// which it restores.
     Return(Option<Vec<String>>),
     RestoreVariable(Rc<str>, Variable),
     /// Ends the handler of a signal, and restores `$?` to this value.
@@ -109,7 +116,8 @@ pub(crate) enum Frame {
 
 #[derive(Clone, Default)]
 pub(crate) struct Script {
-    /// The text and the offset of its next line. `None` reads the standard input.
+    /// The script's text, and the byte offset of its next line. With `None`, the script is read
+    /// from the standard input.
     pub(crate) source: Option<(Rc<str>, usize)>,
     /// The lines of an incomplete command.
     pub(crate) pending: String,
@@ -197,7 +205,8 @@ impl Process {
         })
     }
 
-    /// Returns what it waits for, apart from other processes.
+    /// Returns the input or the time that the process waits for. A wait that only another process
+    /// or a file change can end counts as [`Wait::Forever`].
     pub(crate) fn wait(&self) -> Wait {
         match self.blocker {
             None => Wait::Until(0),
@@ -212,7 +221,8 @@ impl Process {
         matches!(self.blocker, Some(Blocker::Files(_)))
     }
 
-    /// Returns whether it is suspended, and the files differ from those that it last saw.
+    /// Returns whether the process is suspended in a [polling loop](crate::polling), and the files
+    /// differ from those that it last saw.
     pub(crate) fn sees_change(&self, disks: &Disks, mounts: &[Mount]) -> bool {
         let directory = self.environment.directory_mount.as_deref();
         matches!(&self.blocker, Some(Blocker::Files(it)) if !it.files.is_current(disks, mounts.iter().chain(directory)))

@@ -11,7 +11,8 @@ use crate::step::Step;
 const TIME_SLICE: usize = 64;
 
 impl ProcessGroup {
-    /// Runs the processes until all are blocked or have ended, and returns the number of steps.
+    /// Runs the processes until all are blocked or have ended, and returns the work done, in
+    /// [steps](limits::STEPS).
     pub fn run(&mut self, system: &mut dyn System) -> u64 {
         self.steps = 0;
         let mut next = 0;

@@ -22,7 +22,7 @@ const MISUSE: u8 = 2;
 /// The exit code after writing to a pipe that nobody reads.
 const BROKEN_PIPE: u8 = 141;
 
-/// Runs one frame of a process.
+/// The context in which one [`Frame`] of a process runs.
 pub(crate) struct Step<'a> {
     group: &'a mut ProcessGroup,
     process: &'a mut Process,
@@ -44,7 +44,7 @@ impl<'a> Step<'a> {
         }
     }
 
-    /// Returns whether the process has written to a pipe.
+    /// Runs `frame`, and returns whether it has written to a pipe.
     pub(crate) fn run(mut self, frame: Frame) -> std::result::Result<bool, Abort> {
         if self.process.environment.directory_mount.is_none() {
             let mount = self.with_files(|files| files.bind("."));

@@ -24,7 +24,8 @@ pub(crate) enum Node {
     Redirected(Command, Vec<Redirect>),
     /// An empty list succeeds.
     List(Rc<[Command]>),
-    /// `if`, `&&` and `||`. Without a branch, the status is that of the condition.
+    /// `if`, `&&` and `||`. If there is no branch for the condition's outcome, the exit code is
+    /// that of the condition.
     If {
         condition: Command,
         branches: Branches,
@@ -44,7 +45,7 @@ pub(crate) enum Node {
     Pipeline(Vec<Command>),
     Background(Command),
     Function(String, Command),
-    /// The tests of `[[ … ]]`.
+    /// A test with one operand in `[[ … ]]`, such as `-f file`.
     Unary(UnaryPredicate, Word),
     Binary(BinaryPredicate, Word, Word),
 }
@@ -72,7 +73,7 @@ pub(crate) enum Mode {
     Clobber,
     Append,
     Duplicate,
-    /// The target is the input itself.
+    /// A here-document or a here-string. The redirection's target is the input text, not a path.
     Here,
 }
 
@@ -85,7 +86,8 @@ pub(crate) struct Part {
 
 pub(crate) enum Source {
     Text(String),
-    /// A variable, a number or a special parameter such as `?`.
+    /// The expansion of a variable, a positional parameter such as `$1`, or a special one such as
+    /// `$?`.
     Parameter(String, Modifier),
     Command(Command),
     Arithmetic(Word),
@@ -94,7 +96,8 @@ pub(crate) enum Source {
 pub(crate) enum Modifier {
     None,
     Length,
-    /// `-`, `=`, `?` or `+`, after a colon if `or_empty`.
+    /// `${name-word}`, or the same with the operator `=`, `?` or `+`. If `or_empty` is set, a colon
+    /// precedes the operator, and an empty value counts as unset.
     Unset {
         operator: char,
         or_empty: bool,
@@ -118,11 +121,13 @@ pub(crate) enum Modifier {
 
 pub(crate) enum Parsed {
     Complete(Command),
-    /// More lines are needed. In a here-document, only a line with this word can end it.
+    /// More lines are needed. The string is the delimiter of an unfinished here-document, if there
+    /// is one.
     Incomplete(Option<String>),
 }
 
-/// Parses whole lines, and adds the work to `steps`.
+/// Parses whole lines of a script, and adds the cost of parsing to `steps`, which counts against
+/// [`limits::STEPS`].
 pub(crate) fn parse(
     text: &str,
     aliases: &BTreeMap<String, String>,

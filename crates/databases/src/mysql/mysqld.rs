@@ -69,7 +69,8 @@ pub(crate) fn shut_down(server: &mut Server, files: &Files<'_>) {
     server.phase = Phase::Stopped;
 }
 
-/// Returns the server that the options describe. Fails if its version no longer has one of them.
+/// Returns the server that the options describe. Fails if an option has been removed from this
+/// version of MySQL.
 pub(super) fn configure(
     call: &Call<'_>,
     release: Release,

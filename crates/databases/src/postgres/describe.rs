@@ -17,7 +17,8 @@ type Tables = BTreeMap<String, Table>;
 /// The name of a relation, and its type as `\d` shows it.
 type RelationEntry = (String, &'static str);
 
-/// Runs a command such as `dt`. Returns `None` if there are no relations to list.
+/// Runs a backslash command such as `\dt`, given as `words` without the backslash. Returns `None`
+/// if there are no relations to list.
 pub(super) fn describe(
     mut transaction: Transaction<'_, '_>,
     words: &[&str],

@@ -18,7 +18,7 @@ pub(crate) struct Memory {
     pub(super) saved_at: u64,
     /// Whether the last snapshot in the background has failed.
     pub(super) has_save_failed: bool,
-    /// Why the append-only file is out of date.
+    /// The error of the last write to the append-only file, if that write has failed.
     pub(super) append_error: Option<Errno>,
 }
 
@@ -82,7 +82,8 @@ impl Memory {
             .min()
     }
 
-    /// Returns the time of the first save point that has enough changes, in Unix milliseconds.
+    /// Returns when the next snapshot is due, in Unix milliseconds, or `None` if no rule of the
+    /// `save` setting has enough changes yet.
     pub(super) fn snapshot_due_at(&self) -> Option<u64> {
         let save_points = self.settings.save_points().into_iter();
         save_points

@@ -86,7 +86,8 @@ impl Settings {
         Ok(settings)
     }
 
-    /// `CONFIG SET`. Returns `None` if the setting, its change or the value is not simulated.
+    /// Changes a setting, as `CONFIG SET` does. Returns `None` if the setting or the value is not
+    /// simulated, or if the setting can only be given at startup here.
     pub(super) fn change(&mut self, name: &str, value: &str) -> Option<()> {
         if !Setting::named(name)?.is_changeable {
             return None;

@@ -12,7 +12,8 @@ use super::memory::Memory;
 use super::reply::Reply;
 use tsunagu_shell::glob_matcher;
 
-/// The commands of [`Memory::write`].
+/// The names of the Redis commands that can change keys, separated by spaces. [`Memory::write`]
+/// runs them.
 pub(super) const WRITE_COMMANDS: &str =
     "append decr decrby del expire flushall flushdb incr incrby mset set setex";
 /// It bounds the size of a reply, since a key may be repeated.

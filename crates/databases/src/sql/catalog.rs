@@ -14,7 +14,7 @@ use tsunagu_shell::md5;
 /// Everything that a server stores, apart from rows.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Catalog {
-    /// The [series](Release::series) that has created it.
+    /// The [release series](Release::series), such as `16`, of the server that created the catalog.
     pub(crate) series: String,
     /// The first is the superuser.
     pub(crate) accounts: Vec<Account>,
@@ -132,7 +132,8 @@ impl Column {
         matches!(self.default, Some(ColumnDefault::Sequence))
     }
 
-    /// Returns one of its cells as a value of its type.
+    /// Converts a cell of this column, as a [`Row`](crate::rows::Row) stores it, to a value of the
+    /// column's type.
     pub(super) fn value(&self, cell: &Option<String>) -> Value {
         Value {
             class: self.ty.class,
@@ -165,7 +166,8 @@ pub(crate) enum Key {
 pub(crate) enum ColumnDefault {
     /// This text, which has been converted to the column's type.
     Constant(String),
-    /// The current time, as PostgreSQL spells the function.
+    /// The current time. The text is the function as PostgreSQL shows it: `now()` or
+    /// `CURRENT_TIMESTAMP`.
     Now(String),
     /// The next ID, for `SERIAL` and `AUTO_INCREMENT`.
     Sequence,

@@ -13,10 +13,11 @@ use crate::gap::Gap;
 const FLOAT_DIGITS: usize = 6;
 
 impl Type {
-    /// Returns the cell that a column of this type stores for a value.
+    /// Returns the [cell](crate::rows::Row) that a column of this type stores for a value.
     ///
     /// Rejects an integer that is malformed or out of range, and a text that is too long. MySQL's
-    /// errors name the `place`. Any other value that cannot be stored exactly is unsupported.
+    /// errors quote `place`, such as `column 'id' at row 1`. Any other value that cannot be stored
+    /// exactly is unsupported.
     pub(super) fn convert(
         &self,
         value: &Value,

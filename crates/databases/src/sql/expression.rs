@@ -104,8 +104,9 @@ impl Transaction<'_, '_> {
         Ok(value)
     }
 
-    /// Returns the index of a column, whose name has been folded. MySQL's rejection of an unknown
-    /// one names the `clause`.
+    /// Returns the index in `columns` of the column that `ident` names. `ident` must already be
+    /// [folded](fold). Rejects an unknown column, with a message in which MySQL quotes `clause`,
+    /// such as `where clause`.
     pub(super) fn column_index(
         &self,
         columns: &[Column],

@@ -29,7 +29,8 @@ pub(super) fn too_long(type_name: &str, place: &str) -> Error {
         .or_mysql("1406 (22001)", format!("Data too long for {place}"))
 }
 
-/// `clause` is the part of the statement as MySQL names it, such as `where clause`.
+/// The error for a column that does not exist. `clause` is the part of the statement as MySQL names
+/// it, such as `where clause`.
 pub(super) fn unknown_column(name: &str, clause: &str) -> Error {
     Error::postgres(format!("column \"{name}\" does not exist")).or_mysql(
         "1054 (42S22)",
@@ -81,7 +82,7 @@ pub(super) fn unknown_account(user: &str, host: &str) -> Error {
     Error::postgres(format!("role \"{user}\" does not exist")).or_mysql("1396 (HY000)", mysql)
 }
 
-/// `file` is relative to the data directory.
+/// The error for a write to `file` on a full disk. `file` is relative to the data directory.
 pub(super) fn disk_full(file: &str) -> Error {
     let errno = Errno::NoSpace;
     let file_name = file.rsplit('/').next().unwrap_or(file);

@@ -19,7 +19,8 @@ pub(super) struct FunctionCall<'e> {
 }
 
 impl<'e> FunctionCall<'e> {
-    /// Returns `None` if the expression is not a function call of this form.
+    /// Returns the function call that an expression consists of. Returns `None` for any other
+    /// expression, and for a call with modifiers or named arguments.
     pub(super) fn of(expression: &'e Expr, release: &Release) -> Option<FunctionCall<'e>> {
         let Expr::Function(ast::Function {
             name,
@@ -87,7 +88,7 @@ impl Transaction<'_, '_> {
         }
     }
 
-    /// Returns the time with its zone in PostgreSQL, and in whole seconds in MySQL.
+    /// Returns the current time, with its time zone in PostgreSQL, and in whole seconds in MySQL.
     pub(super) fn current_timestamp(&self) -> Value {
         let now = self.files.now();
         if self.release.is_postgres() {

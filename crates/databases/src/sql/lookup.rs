@@ -45,7 +45,7 @@ impl Transaction<'_, '_> {
         Ok(self.catalog.databases.contains_key(database))
     }
 
-    /// Returns the database of a table, and its name. Neither has to exist.
+    /// Returns the name of a table's database, and the name of the table. Neither has to exist.
     pub(super) fn locate(&self, table: &TableName) -> Result<(String, String)> {
         let qualifier = table.qualifier.as_ref().map(|ident| ident.value.as_str());
         let name = table.name.value.clone();
@@ -61,7 +61,8 @@ impl Transaction<'_, '_> {
         Ok((self.database_or_current(None)?, name))
     }
 
-    /// Rejects the statement if it names no database, and there is no current one.
+    /// Returns the database `named`, or else the current one. Rejects the statement if there is
+    /// neither.
     pub(super) fn database_or_current(&self, named: Option<&str>) -> Result<String> {
         match named.or(self.login.database.as_deref()) {
             Some(database) => Ok(database.into()),

@@ -85,7 +85,7 @@ impl ResultSet {
             .collect()
     }
 
-    /// Returns the width of each column with its name, in the cells of a terminal.
+    /// Returns the width that each column needs for its name and its values, in terminal cells.
     ///
     /// # Errors
     /// Aborts if the padding would make the table too large.

@@ -22,7 +22,8 @@ pub(crate) enum Rules {
     MySql,
 }
 
-/// A character at which a client acts.
+/// A character that, outside quotes and comments, makes a client send the statement or run a
+/// command of its own.
 #[derive(PartialEq)]
 pub(crate) enum Terminator {
     Semicolon,

@@ -26,7 +26,7 @@ pub(super) enum Statement {
     /// `ALTER USER`, with nothing but a new password.
     SetPassword {
         user: String,
-        /// It is empty in PostgreSQL.
+        /// The host of a MySQL account, as in `'user'@'host'`. It is empty in PostgreSQL.
         host: String,
         password: String,
     },

@@ -137,7 +137,8 @@ impl<'a, 'f> Transaction<'a, 'f> {
         }
     }
 
-    /// Returns the error for a path that cannot be written. Only a full disk is a rejection.
+    /// Returns the error for a path that cannot be written. Only a full disk gives the error of a
+    /// real server. Any other `errno` stops the simulation.
     pub(super) fn write_error(&self, path: &str, errno: Errno) -> Error {
         match errno {
             Errno::NoSpace => {

@@ -42,7 +42,7 @@ const MYSQL_TYPES: &[BaseType] = &[
     BaseType::new("timestamp", Class::Timestamp),
 ];
 
-/// The types that behave alike.
+/// A family of column types that behave alike, such as the integers of all sizes.
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Class {
     Integer,
@@ -73,7 +73,7 @@ impl Class {
         matches!(self, Class::Date | Class::Timestamp | Class::TimestampTz)
     }
 
-    /// Returns whether both are numbers, texts, times or Booleans.
+    /// Returns whether the two classes are both numbers, both texts, both times or both Booleans.
     pub(super) fn is_comparable_with(self, other: Class) -> bool {
         self.is_numeric() == other.is_numeric()
             && self.is_text() == other.is_text()

@@ -11,7 +11,7 @@ use jiff::civil::{Date, DateTime};
 use sqlparser::ast;
 use std::cmp::Ordering;
 
-/// The digits that survive a conversion to `f64`.
+/// How many decimal digits a number can have and still survive a conversion to `f64`.
 pub(super) const DOUBLE_DIGITS: usize = 15;
 
 /// The value of an expression.

@@ -300,7 +300,7 @@ pub(super) fn trap(call: &mut Call<'_>, _: &mut Files<'_>) -> Result {
     })
 }
 
-/// `kill` and `wait`. Every signal ends a job.
+/// `kill` and `wait`. `kill` supports only SIGTERM and SIGKILL, and both end a job at once.
 pub(super) fn jobs(call: &mut Call<'_>, _: &mut Files<'_>) -> Result {
     let is_kill = |word: &String| ["-9", "-KILL", "-SIGKILL"].contains(&word.as_str());
     let is_term = |word: &String| ["-15", "-TERM", "-SIGTERM"].contains(&word.as_str());
@@ -343,7 +343,7 @@ pub(super) fn umask(call: &mut Call<'_>, _: &mut Files<'_>) -> Result {
     Ok(())
 }
 
-/// Follows Bash.
+/// `history`, which lists or clears the typed commands as Bash does.
 pub(super) fn history(call: &mut Call<'_>, _: &mut Files<'_>) -> Result {
     let options = call.options("c")?;
     if options.has('c') {

@@ -187,7 +187,8 @@ pub(super) fn copy(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
     Ok(())
 }
 
-/// Writes what [`Files::load`] has returned, without the entries of a directory.
+/// Copies an inode from [`Files::load`] to the path `to`. A directory is created without its
+/// entries.
 pub(super) fn copy_inode(
     files: &mut Files<'_>,
     inode: &Inode,

@@ -60,8 +60,9 @@ pub(super) fn sh(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
     call.spawn(environment, task)
 }
 
-/// Runs a script file. An unknown program may exist on a real machine, so it aborts the group, and
-/// is reported as "not found" only if it is certainly missing.
+/// Runs a program that is not simulated as a script file, from its path or from `$PATH`. If there
+/// is no such file, a real machine may still have the program, so the group is aborted. The error
+/// is "not found" only if the program is certainly missing.
 pub(crate) fn run_script(call: &mut Call<'_>, files: &mut Files<'_>) -> Result {
     let path = call.name;
     let directories = call

@@ -81,7 +81,7 @@ impl Reader<'_> {
         Ok(elements)
     }
 
-    /// Reads a name, and returns it folded and with its place.
+    /// Reads a name, and returns it [folded](fold), together with its location in the text.
     pub(super) fn ident(&mut self) -> Result<Ident> {
         let ident = self.parser.parse_identifier()?;
         Ok(Ident {
@@ -90,7 +90,7 @@ impl Reader<'_> {
         })
     }
 
-    /// Reads a name, and returns it folded.
+    /// Reads a name, and returns it [folded](fold).
     pub(super) fn name(&mut self) -> Result<String> {
         Ok(self.ident()?.value)
     }
