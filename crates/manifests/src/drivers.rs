@@ -26,8 +26,8 @@ pub enum DriverFamily {
     ZonalDisk,
     /// A disk that attaches to one node anywhere in the cluster.
     NetworkDisk,
-    /// A disk like [`DriverFamily::NetworkDisk`], which a file server exports if it is
-    /// ReadWriteMany.
+    /// A disk like [`DriverFamily::NetworkDisk`], except that a ReadWriteMany volume is exported by
+    /// a file server, so that several nodes can mount it.
     ExportableDisk,
     /// A file share that has to be attached, and so is limited to one node unless it is
     /// ReadWriteMany.
@@ -106,9 +106,11 @@ const DRIVERS: &[(DriverFamily, &[&str])] = &[
     (DriverFamily::Static, &[NO_PROVISIONER]),
 ];
 
-/// A row of `storage-classes.txt`.
+/// The usual settings of a StorageClass with a well-known name, such as `gp3`. Each is a row of
+/// `storage-classes.txt`.
 pub struct KnownClass {
-    /// Whether the name was matched exactly, rather than by a wildcard.
+    /// Whether the row has the exact name of the StorageClass, rather than a pattern such as
+    /// `azurefile*`.
     pub is_exact: bool,
     /// The provisioner that the StorageClass names.
     pub provisioner: &'static str,
@@ -116,7 +118,8 @@ pub struct KnownClass {
     pub binding_mode: VolumeBindingMode,
 }
 
-/// Looks up the name of a StorageClass that a cloud or storage project installs.
+/// Returns the usual settings of the StorageClass `name`, if a cloud or a storage project is known
+/// to install a StorageClass with that name.
 pub fn known_class(name: &str) -> Option<KnownClass> {
     known_classes().find_map(|(pattern, class)| is_match(pattern, name).then_some(class))
 }
@@ -160,7 +163,8 @@ pub fn regional_driver(provisioner: &str, value: &str) -> Option<&'static str> {
 }
 
 impl DriverFamily {
-    /// Looks up a provisioner or CSI driver by name.
+    /// Returns the family of the provisioner or CSI driver with this name, or `None` if the name is
+    /// unknown.
     pub fn of(driver: &str) -> Option<DriverFamily> {
         let (family, _) = DRIVERS
             .iter()
@@ -168,7 +172,7 @@ impl DriverFamily {
         Some(*family)
     }
 
-    /// Returns the model of a driver in this family.
+    /// Returns the simulator's [`CsiDriver`] named `name`, with the capabilities of this family.
     pub fn driver(self, name: Name) -> CsiDriver {
         match self {
             // Several of these can attach a raw block volume to more than one node.

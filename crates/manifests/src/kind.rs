@@ -89,7 +89,8 @@ impl Kind {
 /// A built-in kind, as `kubectl api-resources` lists it.
 #[derive(Debug)]
 pub struct ApiKind {
-    /// [`Kind::Other`] if the diagnosis does not read it.
+    /// The corresponding [`Kind`], which is [`Kind::Other`] if the diagnosis does not read objects
+    /// of this kind.
     pub kind: Kind,
     /// The API group, such as `apps`. Empty for the core group.
     pub group: &'static str,

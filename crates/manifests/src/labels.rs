@@ -31,7 +31,8 @@ pub fn labels(field: Option<&YamlNode<'_>>) -> Vec<Label> {
         .collect()
 }
 
-/// Reads a match expression whose key is in `key_field`.
+/// Reads one item of `matchExpressions`. `key_field` is the name of the field that holds the key:
+/// `key` in a label selector, or `scopeName` in the scope selector of a ResourceQuota.
 pub fn requirement(expression: &YamlNode<'_>, key_field: &str) -> Option<Requirement> {
     let operator = expression.text_at(&["operator"])?;
     Some(Requirement {

@@ -1,5 +1,5 @@
 //! Parses kubectl's operands, and converts the arguments of `kubectl taint` to commands of the
-//! model.
+//! model, which is the `cluster` simulator.
 
 use tsunagu_model::cluster::{Command, PodSpec, Taint, TaintEffect, World};
 use tsunagu_model::names::{Name, NodeId};

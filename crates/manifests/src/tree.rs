@@ -14,7 +14,7 @@ pub struct YamlNode<'t> {
     /// Whether it is a scalar that is quoted, a block, or tagged as a string. Only a loader from
     /// `Loader::verbatim` sets this.
     pub(crate) is_string: bool,
-    /// What is written there.
+    /// The node's scalar, sequence or mapping.
     pub value: Value<'t>,
 }
 

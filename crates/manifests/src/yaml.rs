@@ -58,7 +58,8 @@ impl Parsed<'_> {
     }
 }
 
-/// The values that a duplicate key replaces, by the line and name of the key that is kept.
+/// The values that were discarded because their key occurs again later in the same mapping. They
+/// are indexed by the line and the name of the key's last occurrence, whose value is kept.
 pub type Duplicates = HashMap<(u32, String), Vec<YamlNode<'static>>>;
 
 /// Parses the documents of one input, which share a budget for alias expansion.

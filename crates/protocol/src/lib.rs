@@ -3,6 +3,10 @@
 //! The page sends one [`Request`] at a time, and the engine answers each with one [`Reply`]. The
 //! page keeps everything that a new engine needs to continue, so it can terminate the worker at any
 //! time.
+//!
+//! A *session* is one run of a challenge: the reader's [`Input`]s, and the cluster that results
+//! from them. To save or share a session, the engine encodes its inputs as one URL-safe string.
+//! Fields that hold these *encoded inputs* are named `steps`.
 
 pub mod challenge_file;
 mod permalink;
@@ -32,7 +36,8 @@ pub const KUSTOMIZATION_FILES: [&str; 3] =
 pub enum Input {
     /// Typed or pasted this text, and pressed Enter.
     Run(String),
-    /// Pressed a button for this command, which does not go through the terminal's shell.
+    /// Pressed a button that runs this command. The command does not go through the terminal's
+    /// shell.
     Click(String),
     /// Pressed Ctrl-C.
     Interrupt,
@@ -99,7 +104,9 @@ pub enum Start {
     Named(Rc<str>),
     /// The text of a challenge file that the page embedding the playground supplies.
     Embedded(Rc<str>),
-    /// The text of a challenge file to verify for its author, or `None` for `docs/challenge.yaml`.
+    /// A challenge file that its author is trying out: the file's text, or `None` for the template
+    /// `docs/challenge.yaml`. The engine also runs the file's solution and mistake, and reports any
+    /// problem in [`Task::error`].
     Preview(Option<Rc<str>>),
 }
 
@@ -122,15 +129,15 @@ pub struct Opening {
 /// A change of the session.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Change {
-    /// Saves the drafts, and adds an input.
+    /// Saves the editor's [`Draft`]s to their files, and then runs this input.
     Input(Input),
-    /// Adds the input that sleeps until the next change in the cluster.
+    /// Runs a `sleep` command that lasts until the next change in the cluster.
     SkipAhead,
     /// Undoes all inputs.
     Reset,
     /// Undoes the last command.
     Undo,
-    /// Undoes commands until the lost data exists again.
+    /// Undoes commands until no data is [lost](Progress::loss), or would be lost by waiting.
     UndoLoss,
     /// Redoes the next undone command.
     Redo,
@@ -182,34 +189,35 @@ pub enum Reply {
     /// A progress report, which precedes the reply to [`Request::Open`]. Stage 0 is the challenge's
     /// setup, and stage `n` is the replay of the `n`th input.
     Stage(usize),
-    /// For [`Request::Open`].
+    /// The reply to [`Request::Open`].
     Opened {
         /// The challenge of the new session.
         task: Rc<Task>,
         /// The state of the new session.
         update: Update,
     },
-    /// For [`Request::Change`].
+    /// The reply to [`Request::Change`]: the state after the change.
     Changed(Update),
-    /// For [`Request::Edit`].
+    /// The reply to [`Request::Edit`].
     Edited,
-    /// For [`Request::Complete`].
+    /// The reply to [`Request::Complete`].
     Completed {
         /// The command line in the request.
         line: String,
         /// The words that can replace the line's last word, sorted.
         words: Rc<[String]>,
     },
-    /// For [`Request::CheckManifest`] and [`Request::CheckChallenge`]: the first line of the file's
-    /// error, if it has one.
+    /// The reply to [`Request::CheckManifest`] and [`Request::CheckChallenge`]: the first line of
+    /// the file's error, if it has one.
     Checked(Option<String>),
-    /// For [`Request::Share`].
+    /// The reply to [`Request::Share`]: the parts of the link.
     Shared(Rc<Shared>),
-    /// For [`Request::MakeChallenge`].
+    /// The reply to [`Request::MakeChallenge`]: the text of the new challenge file.
     Made(Rc<str>),
-    /// For [`Request::RecordSolution`].
+    /// The reply to [`Request::RecordSolution`]: the text of the challenge file, with the new
+    /// solution.
     Recorded(Rc<str>),
-    /// For [`Request::Pack`].
+    /// The reply to [`Request::Pack`]: a [`Permalink::start`] that contains the compressed file.
     Packed(Rc<str>),
     /// Why the request was not carried out.
     Refused(String),
@@ -222,16 +230,19 @@ pub struct Update {
     pub view: Rc<View>,
     /// The text of each file in the editor.
     pub files: BTreeMap<String, Rc<str>>,
-    /// The drafts to save.
+    /// The editor's drafts, for the page to save and pass back in [`Opening::drafts`].
     pub drafts: Drafts,
-    /// The encoded inputs to save.
+    /// The session's encoded inputs, for the page to save and pass back in [`Opening::steps`].
     pub steps: Rc<str>,
     /// Whether the request has added an input that changed something, rather than only reading or
     /// waiting.
     pub is_change: bool,
-    /// The frames that animate the request: one for each of the first steps that the cluster took.
+    /// The animation of the request's effects. Each frame shows a step that the cluster took, such
+    /// as attaching a volume. A long sequence is cut off after its first steps, except that the
+    /// first deletion of a volume among the remaining steps is still shown.
     pub frames: Rc<[Frame]>,
-    /// Whether the session has rejected the inputs in the request, such as when it is full.
+    /// Whether the session has rejected the inputs in the request, for example because it has
+    /// reached its size limit.
     pub is_rejected: bool,
 }
 
@@ -247,7 +258,7 @@ pub struct Shared {
     /// Whether the challenge or one of the inputs writes a Secret.
     pub has_secret: bool,
     /// Whether the link includes every draft. A draft is left out if it is too large, or if the
-    /// session is full.
+    /// session has reached its size limit.
     pub is_complete: bool,
 }
 

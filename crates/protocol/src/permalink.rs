@@ -8,7 +8,7 @@ pub const FORMAT_VERSION: u32 = 5;
 
 /// The name of the introduction, which opens on a first visit.
 pub const INTRO: &str = "intro";
-/// The name of free play, which has no goal, in the default cluster.
+/// The name of the challenge that is free play in the default cluster. Free play has no goal.
 pub const EXAMPLE: &str = "example";
 
 /// Returns the file name of a built-in challenge's page, in the playground's directory of the site.

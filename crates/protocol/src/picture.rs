@@ -1,4 +1,7 @@
 //! The picture of a cluster: a row of disks above a row of machines with their pods.
+//!
+//! A [`Switch`] is a control with which the reader causes or repairs a failure, such as turning off
+//! the power of a node.
 
 use serde::{Deserialize, Serialize};
 
@@ -25,7 +28,7 @@ pub struct Picture {
     pub has_lost_quorum: bool,
     /// The number of pods, nodes and disks for which there is no room. Idle nodes do not count.
     pub omitted: usize,
-    /// The switches that the page shows, for each possible selection.
+    /// For each part of the picture that can be selected, the switches that the page then shows.
     pub switch_groups: Vec<SwitchGroup>,
     /// The writes and the refused attaches of the last request, which the page animates.
     pub transfers: Vec<Transfer>,
@@ -46,14 +49,14 @@ pub enum Span {
     Hidden(String),
 }
 
-/// A label that can be clicked.
+/// A label that can be clicked. It stands for an object such as a pod, a node or a PVC.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Object {
     /// Its text.
     pub label: Vec<Span>,
     /// The commands that the page suggests when the label is clicked.
     pub offers: Vec<String>,
-    /// The selection that a click on the label makes.
+    /// The part of the picture that becomes selected when the label is clicked, if any.
     pub selects: Option<Selection>,
 }
 
@@ -95,7 +98,7 @@ pub struct Disk {
     pub claim: Option<Object>,
     /// Whether the reader's last change has affected it.
     pub is_changed: bool,
-    /// Whether the step of the frame creates, expands or deletes it.
+    /// Whether the step that this [`Frame`] shows creates, expands or deletes the disk.
     pub is_active: bool,
 }
 
@@ -104,7 +107,7 @@ pub struct Disk {
 pub struct Machine {
     /// Its zone, whose label can be empty.
     pub zone: Object,
-    /// The node.
+    /// The node, or `None` in the area for the pods that are not scheduled.
     pub node: Option<Node>,
     /// The columns in which the machine's pods are drawn.
     pub slots: Vec<Slot>,
@@ -115,7 +118,7 @@ pub struct Machine {
 pub struct Node {
     /// Its name.
     pub name: String,
-    /// Its name, and its status and taints if they are not normal.
+    /// The node's label: its name, and its status and taints if they are not normal.
     pub object: Object,
     /// Further labels, one per line: the state of the node's etcd member and of its machine, the
     /// failure domains that it depends on, and why a Pending pod cannot be scheduled on it.
@@ -128,10 +131,11 @@ pub struct Node {
     pub is_changed: bool,
 }
 
-/// A column of the lower row.
+/// One column of a [`Machine`], which holds at most one pod.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Slot {
-    /// The pod, or `None` for the attached volumes that no pod uses.
+    /// The pod, or `None` if the column stands for the volumes that are attached to the node but
+    /// used by no pod.
     pub pod: Option<Pod>,
     /// For each of [`Picture::disks`], the line from that disk to the column's node, if there is
     /// one.
@@ -160,7 +164,7 @@ pub enum Wire {
 pub struct Pod {
     /// Unique within a session.
     pub id: usize,
-    /// Its name.
+    /// The pod's label, which shows its name.
     pub object: Object,
     /// How it is drawn.
     pub look: Look,
@@ -177,7 +181,7 @@ pub struct Pod {
     pub is_stuck: bool,
     /// Whether the reader's last change has affected it.
     pub is_changed: bool,
-    /// Whether the step of the frame stops, removes or starts it.
+    /// Whether the step that this [`Frame`] shows stops, removes or starts the pod.
     pub is_active: bool,
 }
 
@@ -202,7 +206,7 @@ pub enum Look {
     Crashing,
     /// Deleted.
     Ended,
-    /// Anything else.
+    /// The pod is in any other state, such as Pending, or running but not ready.
     Waiting,
 }
 
@@ -212,7 +216,7 @@ pub enum Look {
 pub struct PodFile {
     /// The sentence that says where the file is or was.
     pub caption: String,
-    /// Its path, and the number of other files.
+    /// The file's path, and the number of other files in the same kind of storage.
     pub title: String,
     /// Its last lines.
     pub lines: Vec<String>,
@@ -229,7 +233,7 @@ pub struct SwitchGroup {
     pub switches: Vec<Switch>,
 }
 
-/// A control that runs `sim ACTION OPERAND`.
+/// A control that causes or repairs a failure, by running `sim ACTION OPERAND`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Switch {
     /// Its label.
@@ -238,11 +242,12 @@ pub struct Switch {
     pub is_on: Option<bool>,
     /// The subcommand.
     pub action: SimCommand,
-    /// The name of the failure domain. Empty for the switch of the driver.
+    /// The name of the node, zone or other failure domain that the command acts on. Empty for the
+    /// switch of the CSI driver.
     pub operand: String,
 }
 
-/// A subcommand of `sim`.
+/// A subcommand of `sim`, the playground's command that causes and repairs failures.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 #[expect(missing_docs, reason = "`sim --help` describes them")]
@@ -255,12 +260,13 @@ pub enum SimCommand {
     FailDriver,
 }
 
-/// An event between a disk and a pod, which the page shows as a moving token.
+/// A write or a refused attach, which the page animates as a marker that moves between a disk and a
+/// pod.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Transfer {
-    /// The [`Disk::id`].
+    /// The [`Disk::id`] of the disk that was written to, or could not be attached.
     pub disk: usize,
-    /// The [`Pod::id`].
+    /// The [`Pod::id`] of the pod that has written to the disk, or is waiting for it.
     pub pod: usize,
     /// What happened.
     pub kind: TransferKind,

@@ -1,4 +1,7 @@
 //! What the page shows. Every text is in the reader's language, and none is HTML.
+//!
+//! The *course* is the ordered list of the built-in challenges. It is divided into *units*, which
+//! are groups of consecutive challenges under one title.
 
 use crate::Input;
 use crate::picture::Picture;
@@ -22,15 +25,22 @@ pub struct Task {
     pub hints: Vec<String>,
     /// The inputs of the solution.
     pub solution: Vec<Input>,
-    /// What the reader is told at the end.
+    /// The explanation that the page shows once the challenge is solved.
     pub debrief: Debrief,
-    /// The original text of each file.
+    /// The files that the challenge provides for the editor: the original text of each, by file
+    /// name.
     pub files: BTreeMap<String, String>,
-    /// In a preview, the challenge file.
+    /// The text of the challenge file, if its author is trying it out
+    /// ([`Start::Preview`](crate::Start::Preview)). Otherwise `None`.
     pub source: Option<Rc<str>>,
-    /// Whether the challenge has started. If not, the other fields describe a placeholder.
+    /// Whether the engine could parse the challenge and run its setup. If not, `error` says why,
+    /// and the title and the other texts are those of a placeholder with an empty cluster.
     pub has_started: bool,
-    /// Why the challenge did not start or, in a preview, why it is not verified.
+    /// Why the challenge could not be started.
+    ///
+    /// If an author is trying the challenge out ([`Start::Preview`](crate::Start::Preview)), this
+    /// also reports the first flaw in a challenge that did start: for example, it is solved from
+    /// the beginning, its `solution` does not pass the checks, or its `mistake` loses no data.
     pub error: Option<String>,
     /// The built-in challenges in the order of the course, followed by free play in each scenario.
     pub course: Rc<[Listing]>,
@@ -70,7 +80,7 @@ pub fn quoted_commands(prose: &str) -> impl Iterator<Item = &str> {
 pub struct Debrief {
     /// Why the incident happened.
     pub cause: String,
-    /// The plausible fix that makes it worse.
+    /// A plausible fix that makes the incident worse.
     pub trap: String,
     /// What to do on a real cluster.
     pub production: String,
@@ -79,13 +89,14 @@ pub struct Debrief {
 /// A built-in challenge, as an entry of the list of challenges.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Listing {
-    /// Its name in a link.
+    /// The name that identifies the challenge in a link, as its
+    /// [`Permalink::start`](crate::Permalink::start).
     pub name: String,
     /// Its title.
     pub title: String,
     /// Its description, as plain text.
     pub description: String,
-    /// Its number in the course, from 1, if it has a goal.
+    /// The challenge's position in the course, from 1, or `None` for free play.
     pub number: Option<usize>,
     /// The title of a unit of the course, if this is the unit's first challenge.
     pub unit: Option<String>,
@@ -99,7 +110,7 @@ pub struct Listing {
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Difficulty {
-    /// It needs only the challenges before it.
+    /// The challenge needs only what the earlier challenges of the course teach.
     Easy,
     /// It needs a field or a command that the reader has to find.
     Medium,
@@ -112,11 +123,12 @@ pub enum Difficulty {
 pub struct View {
     /// The cluster.
     pub picture: Picture,
-    /// What the first stuck pods are waiting for.
+    /// For each of the first few stuck pods, a text that says what the pod is waiting for.
     pub reasons: Vec<String>,
     /// The results of the checks.
     pub progress: Progress,
-    /// The step that cannot happen yet, such as "Waiting to attach pv-1 to node-b".
+    /// The operation that a stuck pod or PVC is waiting for, as a caption such as "Waiting to
+    /// attach pv-1 to node-b".
     pub awaited_step: Option<String>,
     /// Whether a controller would make progress after
     /// [`Change::SkipAhead`](crate::Change::SkipAhead).
@@ -127,11 +139,12 @@ pub struct View {
     pub input_count: usize,
     /// The most recent inputs, with their results.
     pub entries: Vec<Entry>,
-    /// The prompt.
+    /// The terminal's current prompt string.
     pub prompt: String,
     /// Whether input goes to a remote shell or a running program, instead of the local shell.
     pub is_occupied: bool,
-    /// The file for which `kubectl edit` or `vi` is waiting.
+    /// The name of the file that `kubectl edit` or `vi` has opened in the editor, while that
+    /// command waits for the reader to close it.
     pub edited_file: Option<String>,
     /// Whether the session has reached its size limit, and ignores further inputs.
     pub is_full: bool,
@@ -142,7 +155,8 @@ pub struct View {
 pub struct Entry {
     /// The number of inputs before it.
     pub index: usize,
-    /// The input after its prompt.
+    /// The line that shows the input in the transcript: usually the prompt, followed by what the
+    /// reader typed.
     pub echo: String,
     /// The command line, if the input was a shell command that succeeded.
     pub command: Option<String>,
@@ -230,7 +244,7 @@ pub struct Step {
     pub text: String,
     /// The command that carries it out. Without one, the reader has to do it by hand.
     pub command: Option<String>,
-    /// Lines for a manifest.
+    /// Lines of YAML that the step tells the reader to put in a manifest.
     pub yaml: Option<String>,
     /// The number of following steps that are an alternative to this step, and are skipped after
     /// it.

@@ -26,7 +26,7 @@ use view::clip;
 /// The length of an error or a list that the page shows, in characters.
 const MESSAGE_LENGTH: usize = 2_000;
 
-/// The session of one page.
+/// Answers the requests of one page, and holds that page's open session.
 pub struct Engine {
     /// The open workspace, or why the challenge could not be started.
     workspace: Result<Workspace, Refusal>,

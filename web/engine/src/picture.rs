@@ -92,7 +92,7 @@ impl<'a> Scene<'a> {
     }
 }
 
-/// Says what the first stuck pods are waiting for.
+/// Returns a text for each of the first few stuck pods, which says what the pod is waiting for.
 pub(crate) fn reasons(terminal: &Terminal) -> Vec<String> {
     let (cluster, world) = (terminal.cluster(), terminal.cluster().world());
     application_pods(cluster)

@@ -44,7 +44,7 @@ pub(crate) fn record_solution(workspace: &Workspace, source: &str) -> Result<Str
     session.record_solution(source).map_err(Refusal)
 }
 
-/// Returns the [`Permalink::start`] that carries a challenge file.
+/// Compresses a challenge file into a [`Permalink::start`], so that a link can carry the file.
 pub(crate) fn packed(source: &str) -> String {
     format!("{}{}", Permalink::PACKED, pack(source))
 }

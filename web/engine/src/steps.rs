@@ -43,7 +43,8 @@ pub(crate) enum Verb {
     DeleteVolume,
 }
 
-/// A verb, and the objects that it acts on.
+/// One operation of the cluster, such as attaching a volume to a node: a [`Verb`], and the objects
+/// that it acts on.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Step {
     pub(crate) verb: Verb,

@@ -17,7 +17,7 @@ use transcript::transcript;
 use tsunagu_playground::{Cluster, Session, Terminal, Workspace};
 use tsunagu_protocol::{Progress, Update, View};
 
-/// The length of a prompt or a label, in characters.
+/// The maximum length of a prompt or a label, in characters.
 pub(crate) const LABEL_LENGTH: usize = 200;
 /// The number of files in the editor, besides those that the reader is editing.
 const MAX_FILES: usize = 40;

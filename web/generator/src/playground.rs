@@ -23,7 +23,8 @@ pub(crate) const APP: App = App {
     start_script: START_SCRIPT,
 };
 
-/// Renders the first screen of the built-in challenge `name`, or an empty screen for `None`.
+/// Renders the playground as it looks before any input, with the built-in challenge `name`, or with
+/// no challenge for `None`. `is_page` is true for a page of the site, and false for the embed.
 pub(crate) fn screen(name: Option<&str>, is_page: bool, lang: Lang) -> Html {
     let state = name.unwrap_or(EXAMPLE).to_owned();
     // An embed shows any other start because its host has chosen that.

@@ -73,7 +73,7 @@ impl OpenFile {
     }
 }
 
-/// The editor pane. While it is folded, a wide screen shows only its tabs.
+/// The editor pane. While it is collapsed, a wide screen shows only its tabs.
 #[component]
 pub(crate) fn Editor(pane: &PaneProps) -> Html {
     let PaneProps {

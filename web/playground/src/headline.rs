@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub(crate) struct Message<'a> {
     pub(crate) title: &'a str,
     pub(crate) detail: &'a str,
-    /// The label and the action of what to do next.
+    /// The label and the action of a button that offers the next thing to do, if there is one.
     pub(crate) button: Option<(&'static str, Action)>,
 }
 

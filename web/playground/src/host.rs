@@ -1,4 +1,5 @@
-//! What the playground tells the page around it: its address, and the events of `tsunagu.d.ts`.
+//! What the playground tells the page that contains it: the document's title and URL, and the
+//! events that `web/embed/tsunagu.d.ts` declares.
 
 use crate::ByAddress;
 use crate::state::State;
@@ -75,7 +76,8 @@ fn event(state: &State) -> Option<Value> {
     })
 }
 
-/// Returns the `outcome` of an event, which is also the `data-outcome` of the playground.
+/// Returns `lost`, `solved`, `trap`, `unsolved`, or `ok` if there are no checks. This is the
+/// `outcome` field of a `step` event, and the playground's `data-outcome` attribute.
 pub(crate) fn outcome(progress: &Progress) -> &'static str {
     match progress {
         _ if progress.loss.is_some() => "lost",

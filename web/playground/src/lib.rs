@@ -60,8 +60,8 @@ pub const START_SCRIPT: &str = concat!(
 pub struct PlaygroundProps {
     /// The display language.
     pub lang: Lang,
-    /// The name of a built-in challenge, or a challenge file. If it is empty, the reader can
-    /// choose.
+    /// The name of a built-in challenge, or the text of a challenge file. If it is empty, the
+    /// reader can choose the challenge.
     #[prop_or_default]
     pub challenge: AttrValue,
     /// A permalink code of the playground or of a figure, or the name of a built-in challenge.
@@ -158,8 +158,8 @@ pub fn showcase(view: &Rc<View>, lang: Lang) -> Html {
     }
 }
 
-/// Renders the first screen at build time. `opened` is the engine's reply to opening the challenge.
-/// Without it, the screen has only the frame and the prompt.
+/// Renders the playground at build time, as it looks before any input. `opened` is the engine's
+/// reply to opening the challenge. Without it, only the empty layout and the prompt are rendered.
 pub fn prerender(props: &PlaygroundProps, opened: Option<(Task, Update)>) -> Html {
     let state = Rc::new(State::prerendered(props, opened));
     let pane = PaneProps {

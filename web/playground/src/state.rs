@@ -2,6 +2,9 @@
 //!
 //! [`State::update`] is the reducer. It reads only from a [`Browser`], and returns what is to be
 //! done as [`Effect`]s, so its tests need no page.
+//!
+//! The reader's [`Work`] is what the browser saves for one challenge. An *author* is a reader who
+//! is writing a challenge file, and runs it in the playground to try it out.
 
 mod announcement;
 mod opening;
@@ -50,7 +53,7 @@ pub(crate) enum Panel {
     Course,
     Reset,
     CopyLink,
-    /// A link to the unsolved challenge.
+    /// The panel that shares a link to the unsolved challenge.
     Share,
 }
 
@@ -67,11 +70,13 @@ pub(crate) enum Field {
 pub(crate) struct Screen {
     pub(crate) panel: Option<Panel>,
     pub(crate) pane: Pane,
-    /// Whether the reader has unfolded the editor.
+    /// Whether the reader has expanded the editor, which otherwise shows only its tabs on a wide
+    /// screen.
     pub(crate) is_unfolded: bool,
     /// The file that was chosen for the editor, if any.
     pub(crate) file: Option<String>,
-    /// The commands for the object that was clicked in the picture.
+    /// The commands that are suggested above the prompt, for the object that the reader has clicked
+    /// in the picture.
     pub(crate) offers: Rc<[String]>,
     /// The field that should get the keyboard focus. It is cleared once the field has the focus.
     pub(crate) focus: Option<Field>,
@@ -87,8 +92,8 @@ pub(crate) struct State {
     pub(crate) queue: Queue,
     pub(crate) screen: Screen,
     pub(crate) playback: Playback,
-    /// Whether the next four fields belong to `target`. They are empty until the engine has opened
-    /// it.
+    /// Whether the engine has opened `target`. Until then, `task`, `view`, `steps` and `files` are
+    /// empty.
     pub(crate) is_open: bool,
     pub(crate) task: Rc<Task>,
     pub(crate) view: Rc<View>,
@@ -97,16 +102,18 @@ pub(crate) struct State {
     pub(crate) files: BTreeMap<String, Rc<str>>,
     /// The last line that was sent for Tab completion, and its candidates.
     pub(crate) completions: Rc<(String, Rc<[String]>)>,
-    /// The last request to check a file, if it has found a problem, and the problem.
+    /// If the last check of a file has found an error, the request for that check and the error
+    /// message.
     pub(crate) problem: Option<(Request, String)>,
-    /// The link for the open panel.
+    /// The parts of the link that the Share or CopyLink panel shows, once the engine has returned
+    /// them.
     pub(crate) shared: Option<Rc<Shared>>,
     /// Why the last request has failed.
     pub(crate) error: Option<String>,
     /// Why the engine is unavailable.
     pub(crate) load_error: Option<String>,
-    /// Whether the engine has replayed all saved inputs. If not, they stay saved until a command
-    /// changes something.
+    /// Whether the engine has replayed all saved inputs. If not, the saved inputs are not
+    /// overwritten until the reader runs a command that changes something.
     pub(crate) is_restored: bool,
     /// Whether the browser has stored the last change.
     pub(crate) is_saved: bool,
@@ -121,7 +128,8 @@ pub(crate) enum Action {
     Preview,
     /// Opens the saved work again, if another tab or an import has changed it.
     Refresh,
-    /// The page is being unloaded, perhaps because its challenge does not open.
+    /// The page is being unloaded. If the challenge has been opening for too long, this records
+    /// where the replay is stuck, so that the next visit stops before that point.
     Leave,
     /// Replays all of the saved work: after a failure, or to apply the texts that the author has
     /// edited.
@@ -132,7 +140,7 @@ pub(crate) enum Action {
     /// Sends a request that leaves the session as it is.
     Ask(Request),
     Engine(Signal),
-    /// Whether the browser has stored an [`Effect::SaveWork`].
+    /// Reports whether the browser has stored the work of an [`Effect::SaveWork`].
     Saved(bool),
     UseHint,
 
@@ -164,7 +172,8 @@ pub(crate) enum Action {
         name: String,
         text: String,
     },
-    /// The author has changed the text at this path of keys in the challenge file.
+    /// The author has edited a text such as the title in the form. `path` is the sequence of YAML
+    /// keys that leads to that text in the challenge file.
     Describe {
         path: &'static [&'static str],
         text: String,
@@ -216,7 +225,7 @@ pub(crate) enum Effect {
         key: String,
         value: String,
     },
-    /// Answers with [`Action::Open`] for this permalink.
+    /// Goes to this permalink, and then dispatches [`Action::Open`] for it.
     Navigate(Rc<str>),
     /// Replaces the engine's worker, and answers with [`Action::Engine`].
     StartEngine,
@@ -509,7 +518,9 @@ impl State {
             .as_deref()
     }
 
-    /// Returns whether the step that a guided challenge shows may have been taken already.
+    /// Returns whether the current step of a guided challenge may be out of date, because an input
+    /// is still queued or running, or its frames are still playing. That input may have completed
+    /// the step, so the step's command must not be run or suggested again.
     pub(crate) fn is_step_taken(&self) -> bool {
         self.task.is_guided && (self.playback.delays_progress() || self.queue.has_input())
     }
@@ -554,7 +565,8 @@ impl State {
         self.work.source.is_some() || *self.target.name == *PREVIEW
     }
 
-    /// Returns the entry of the course, if the challenge is built in.
+    /// Returns this challenge's entry in the list of built-in challenges, or `None` if it is not
+    /// built in.
     pub(crate) fn listing(&self) -> Option<&Listing> {
         self.task
             .course
@@ -575,7 +587,8 @@ impl State {
             .map(|it| &**it.0)
     }
 
-    /// Returns the request to record the solution, if an author has just solved their challenge.
+    /// If an author has just solved their own challenge, returns the request that writes their
+    /// inputs into the challenge file as its solution.
     pub(crate) fn record_request(&self) -> Option<Request> {
         let source = self.work.source.as_ref()?;
         (self.view.progress.is_solved() && self.view.input_count > 0)

@@ -18,8 +18,8 @@ use yew::prelude::*;
 /// How long each frame is played, in milliseconds.
 const FRAME_TIME: u32 = 800;
 
-/// Advances the frames on a timer. A key press skips to the end, unless that key has paused at a
-/// frame. The key also keeps its normal effect.
+/// Advances the frames on a timer. A key press skips to the end, unless that same key press has
+/// paused the playback at a frame, as an arrow key can. The key also keeps its normal effect.
 #[hook]
 pub(crate) fn use_playback(pane: &PaneProps) {
     let Playback {
@@ -37,8 +37,9 @@ pub(crate) fn use_playback(pane: &PaneProps) {
     });
 }
 
-/// Returns what a key in the playground does to the steps. The arrow keys work below the picture,
-/// and at the prompt unless they move its cursor. Esc leaves a frame that is held.
+/// Returns the playback action for a key press, if it has one. The left and right arrow keys go to
+/// the previous and the next frame. They work in the list of steps, and at the prompt if it is
+/// empty or the playback is paused. Esc returns from a paused frame to the current state.
 pub(crate) fn key_action(event: &KeyboardEvent, state: &State) -> Option<Action> {
     // Alt-← belongs to the browser, for example.
     if event.default_prevented() || event.alt_key() || event.ctrl_key() || event.meta_key() {

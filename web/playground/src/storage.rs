@@ -8,7 +8,7 @@ use web_sys::Storage;
 const PREFIX: &str = "tsunagu.playground.";
 /// The key that stores the name of the challenge that was open last. `start.js` reads it too.
 pub(crate) const LAST: &str = "last";
-/// The value of a [`solved_key`].
+/// The value that is stored under a [`solved_key`] once the challenge is solved.
 pub(crate) const SOLVED: &str = "true";
 
 thread_local! {
@@ -24,7 +24,8 @@ pub(crate) fn load(key: &str) -> Option<String> {
     refused.or_else(|| local_storage()?.get_item(&format!("{PREFIX}{key}")).ok()?)
 }
 
-/// Returns whether the value will survive a reload.
+/// Stores `value` under `key`. Returns `false` if the browser has refused it, in which case the
+/// value will not survive a reload.
 pub(crate) fn save(key: &str, value: &str) -> bool {
     let is_stored =
         local_storage().is_some_and(|it| it.set_item(&format!("{PREFIX}{key}"), value).is_ok());
@@ -35,7 +36,7 @@ pub(crate) fn save(key: &str, value: &str) -> bool {
     is_stored
 }
 
-/// Returns every key.
+/// Returns every key under which the playground has stored a value.
 pub(crate) fn keys() -> BTreeSet<String> {
     let mut keys: BTreeSet<_> = REFUSED.with_borrow(|it| it.keys().cloned().collect());
     if let Some(storage) = local_storage() {

@@ -19,7 +19,8 @@ struct Store {
     render: UseForceUpdateHandle,
 }
 
-/// Opens the work that the properties select, and again whenever they change.
+/// Creates the store, and returns its state and dispatcher for the panes. Opens the challenge that
+/// `props` select with the reader's saved work, and does so again whenever `props` change.
 #[hook]
 pub(crate) fn use_store(props: &PlaygroundProps) -> PaneProps {
     let render = use_force_update();

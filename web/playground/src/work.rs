@@ -5,8 +5,9 @@ use sha2::{Digest, Sha256};
 use std::rc::Rc;
 use tsunagu_protocol::{Drafts, INTRO, Permalink};
 
-/// The name of the challenge in which an author edits `docs/challenge.yaml`. The names of the
-/// author's other challenges start with it.
+/// The name of the challenge in which a reader writes a challenge of their own, starting from the
+/// template `docs/challenge.yaml`. The names of the other challenges that they write have this
+/// prefix.
 pub(crate) const PREVIEW: &str = "preview";
 /// The prefixes of the keys of work: the reader's own, and that which continues a link.
 const OWN: &str = "work.";
@@ -18,7 +19,7 @@ const HISTORY: usize = 200;
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Work {
-    /// The format of `steps`.
+    /// The [`FORMAT_VERSION`](tsunagu_protocol::FORMAT_VERSION) with which `steps` was encoded.
     pub(crate) version: u32,
     /// The encoded inputs that the engine has completed. Empty if there are none.
     pub(crate) steps: Rc<str>,
@@ -26,7 +27,9 @@ pub(crate) struct Work {
     /// Later replays stop before that stage.
     pub(crate) stop_at: Option<usize>,
     pub(crate) drafts: Drafts,
-    /// The lines that were run or replaced at the prompt, oldest first.
+    /// The prompt's history, oldest first. Besides the lines that the reader has run, it has any
+    /// unfinished line that was overwritten by [`Work::fill_line`], so that the reader can recall
+    /// it.
     pub(crate) history: Vec<Rc<str>>,
     /// The text at the prompt.
     pub(crate) line: String,
@@ -44,12 +47,13 @@ pub(crate) struct Received {
     pub(crate) title: String,
 }
 
-/// An author's challenge file.
+/// The file of a challenge that the reader is writing.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Source {
     /// The text in the editor.
     pub(crate) edited: Rc<str>,
-    /// The text that was last started, to which the saved inputs belong.
+    /// The text from which the running challenge was started. The saved inputs belong to this text,
+    /// which lacks any later edits in the editor.
     pub(crate) previewed: Rc<str>,
     pub(crate) title: String,
 }
@@ -97,10 +101,12 @@ impl Work {
     }
 }
 
-/// The challenge and the saved work that the playground's properties select.
+/// Identifies the challenge to open, and where the reader's work on it is saved. It is derived from
+/// the `challenge` and `state` properties of the playground.
 #[derive(Clone, Default)]
 pub(crate) struct Target {
-    /// The [`Permalink::start`].
+    /// Identifies the challenge, in the form of a [`Permalink::start`]. For a built-in challenge,
+    /// this is its name.
     pub(crate) name: Rc<str>,
     /// The storage key of the work. Each link that carries inputs or a challenge file has its own
     /// key.
@@ -145,7 +151,7 @@ impl Target {
         Permalink { start, steps }.to_string()
     }
 
-    /// Returns whether the challenge itself has come in the link.
+    /// Returns whether the link contains the compressed challenge file, rather than only a name.
     pub(crate) fn is_shared(&self) -> bool {
         self.name.starts_with(Permalink::PACKED)
     }
@@ -155,7 +161,8 @@ impl Target {
     }
 }
 
-/// Returns the key of the reader's own work on the challenge `name`.
+/// Returns the storage key of the reader's own work on the challenge `name`. Work that continues
+/// from a link with inputs or a challenge file is stored under another key.
 pub(crate) fn own_key(name: &str) -> String {
     format!("{OWN}{name}")
 }

@@ -1,4 +1,5 @@
-//! The frame of the playground, and the place of each pane in it. `layout.css` arranges them.
+//! The overall layout of the playground, and the place of each pane in it. `layout.css` arranges
+//! the panes.
 
 use crate::course::{self, Course};
 use crate::editor::Editor;
@@ -175,7 +176,7 @@ fn tabs(
     }
 }
 
-/// Renders the picture and the transcript of a session, to be watched only.
+/// Renders the picture and the transcript of a session, without controls.
 pub(crate) fn recording(view: &Rc<View>, playback: &Playback, lang: Lang) -> Html {
     let (view, dispatch) = (ByAddress(view.clone()), Callback::noop());
     html! {

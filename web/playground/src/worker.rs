@@ -20,7 +20,8 @@ use yew::platform::spawn_local;
 /// The interval between [`Signal::Tick`]s, in milliseconds.
 pub(crate) const TICK: u32 = 250;
 
-/// A worker, from the start of its download. Dropping this terminates it, and ends its signals.
+/// The connection to a worker, which exists from the moment that the worker starts to download.
+/// Dropping it terminates the worker, and no further [`Signal`] is emitted.
 pub(crate) struct Connection {
     signal: Callback<Signal>,
     worker: OnceCell<RunningWorker>,

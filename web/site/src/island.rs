@@ -1,6 +1,6 @@
 //! The interactive parts of a static page.
 //!
-//! The URL fragment holds the permalink codes of the figures that have left their opening state,
+//! The URL fragment holds the permalink codes of the figures that have left their initial state,
 //! separated by `&`, with the one that was used last at the end. A reload therefore restores them.
 //!
 //! The page's module replaces each prerendered figure with an [`Island`]. There is no hydration,
@@ -23,7 +23,9 @@ use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::Renderer;
 use yew::prelude::*;
 
-/// Starts each of these figures that the page has an element for. `observe` supplies their panels.
+/// Makes each of `figures` interactive, if the page has an element with its slug as the ID.
+/// `observe` computes the contents of their "YAML and kubectl" panels. Without it, they have no
+/// panel.
 pub fn start(figures: &'static [Figure], observe: Option<Observe>) {
     let lang = Lang::from_tag(&document_element().get_attribute("lang").unwrap_or_default());
     for figure in figures {
@@ -64,7 +66,8 @@ fn reveal(container: &Element, root: &Element) {
 pub struct IslandProps {
     /// The figure.
     pub figure: &'static Figure,
-    /// Supplies the panel below the figure, if there is one.
+    /// Computes the contents of the "YAML and kubectl" panel below the figure. If it is `None`,
+    /// there is no panel.
     pub observe: Option<Observe>,
     /// The display language.
     pub lang: Lang,

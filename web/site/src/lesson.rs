@@ -123,7 +123,7 @@ impl Lesson {
     }
 }
 
-/// Renders a figure in its opening state, in the element that [`crate::island::start`] looks for.
+/// Renders a figure in its initial state, in the element that [`crate::island::start`] looks for.
 pub(crate) fn island(figure: &'static Figure, observe: Option<Observe>, lang: Lang) -> Html {
     html! {
         // Page translators replace text nodes that Yew still references.

@@ -44,16 +44,19 @@ pub struct Site<'a> {
     pub base_url: Option<&'a str>,
     /// The absolute URL of the project's repository without a trailing slash, if it is known.
     pub repository_url: Option<&'a str>,
-    /// Changes with the WebAssembly modules, so that a browser does not use cached ones.
+    /// The query string that is appended to the URLs of the WebAssembly modules. It changes
+    /// whenever the modules do, so that a browser does not use stale copies from its cache.
     pub version: &'a str,
     /// The application on [`Page::Playground`]. Without it, the page says that it is not built yet.
     pub playground: Option<App>,
 }
 
-/// An application that fills a page. The caller supplies it, because the lessons do not depend on it.
+/// The playground, as the functions and assets that the site needs to render its pages. The caller
+/// supplies them, because this crate does not depend on the playground.
 #[derive(Clone, Copy, Debug)]
 pub struct App {
-    /// Renders the first screen of the built-in challenge with this name.
+    /// Renders the playground as it looks before any input, with the built-in challenge of this
+    /// name.
     pub view: fn(&str, Lang) -> Html,
     /// Renders a sample session, without controls, for the front page.
     pub showcase: fn(Lang) -> Html,
@@ -66,7 +69,8 @@ pub struct App {
 }
 
 impl<'a> Page<'a> {
-    /// Returns all pages, given the [`Site::starts`].
+    /// Returns all pages. `starts` are the built-in challenges from [`Site::starts`], each of which
+    /// has a page.
     pub fn all(starts: &'a [Listing]) -> impl Iterator<Item = Page<'a>> {
         let lessons = (0..LESSONS.len()).map(Page::Lesson);
         [Page::Front]
@@ -98,7 +102,8 @@ impl<'a> Page<'a> {
         }
     }
 
-    /// Returns the URL of the preview image, relative to the root of the site.
+    /// Returns the URL of the image for link previews (`og:image`), relative to the root of the
+    /// site.
     #[must_use]
     pub fn preview(self, lang: Lang) -> String {
         let name = match self {
@@ -303,8 +308,9 @@ impl Site<'_> {
         })
     }
 
-    /// Returns `sitemap.xml`, or `None` without a base URL. It lists the pages, and the indexes
-    /// from which a crawler finds the error reference.
+    /// Returns `sitemap.xml`, or `None` without a base URL. It lists every [`Page`], and the index
+    /// of the diagnosis's error reference in each language, from which a crawler finds the rest of
+    /// that reference.
     #[must_use]
     pub fn sitemap(self) -> Option<String> {
         let base = self.base_url?.replace('&', "&amp;");
@@ -326,7 +332,8 @@ impl Site<'_> {
     }
 }
 
-/// Renders the notices of a page whose [`Site::script`] is disabled or cannot load its module.
+/// Renders the notices that a page shows if JavaScript is disabled, or if its [`Site::script`]
+/// cannot load the WebAssembly module.
 pub fn script_notices(lang: Lang) -> Html {
     html! {
         <>

@@ -26,8 +26,9 @@ impl PartialEq for PanelProps {
     }
 }
 
-/// The manifests and command output for a state, with the lines that the last click changed
-/// highlighted. It is empty for a figure that has no terminal, or draws its own.
+/// Shows the manifests and kubectl's output for a figure's state, and highlights the lines that the
+/// last click changed. It renders nothing for a figure that has no such output, or that shows the
+/// output itself.
 #[component]
 pub(crate) fn Panel(props: &PanelProps) -> Html {
     let PanelProps { observe, lang, .. } = *props;

@@ -12,7 +12,8 @@ use tsunagu_playground::{Snapshot, main_file};
 use tsunagu_protocol::picture::{Disk, Object, Selection, Span};
 
 impl Painter<'_> {
-    /// `id` is the position of the disk in the layout.
+    /// Describes a PV, a PVC without a PV, or a snapshot as a [`Disk`]. `id` is its index in the
+    /// layout's row of disks.
     pub(super) fn disk(&self, id: usize, storage: &Storage<'_>) -> Disk {
         let (volume, claim) = (storage.volume_id(), storage.claim_id());
         let is_active = self.steps.iter().any(|step| match step.verb {

@@ -1,4 +1,7 @@
 //! Decides which objects the picture shows, and in which columns.
+//!
+//! The picture has two rows. The upper row has the disks, and the lower row has the nodes with
+//! their pods.
 
 use super::scheduling::unschedulable_pod;
 use super::{application_pods, blockers, has_ended};
@@ -15,14 +18,14 @@ const MAX_COLUMNS: usize = 12;
 
 /// The objects of one picture, from left to right.
 pub(super) struct Layout<'a> {
-    /// Whether to show only what the API server knows.
+    /// Whether to hide the actual state of the machines, and show only what the API server knows.
     pub(super) hides_machines: bool,
     /// The files that pods had outside PVs, and have just lost.
     pub(super) lost_files: Vec<PodFile<'a>>,
     /// The first pod that fits on no node.
     pub(super) unschedulable_pod: Option<(PodId, &'a Pod)>,
     pub(super) storage: Vec<Storage<'a>>,
-    /// Sorted by zone.
+    /// The machines of the lower row, sorted by zone.
     pub(super) machines: Vec<Machine<'a>>,
     /// Whether the nodes that are drawn are in several zones.
     pub(super) shows_zones: bool,

@@ -24,8 +24,9 @@ pub(super) fn unschedulable_pod(cluster: &Cluster) -> Option<(PodId, &Pod)> {
 }
 
 impl Painter<'_> {
-    /// Says why a node cannot take the [`unschedulable_pod`], if there is one. If the node is
-    /// cordoned or NotReady, its label is the reason.
+    /// Returns the label that says why `node` cannot take the [`unschedulable_pod`], or `None` if
+    /// there is no such pod. The label does not say that the node is cordoned or NotReady, because
+    /// the node's own label already does.
     pub(super) fn rejection(&self, node: &Node) -> Option<Vec<Span>> {
         let (id, pod) = self.layout.unschedulable_pod?;
         let volume = inaccessible_volume(self.world, pod, node);

@@ -1,4 +1,6 @@
-//! The switches of each object that can be selected, and those that the challenge needs.
+//! Chooses the switches with which the reader cuts or restores power, the network or the CSI
+//! driver. A selected node or zone has its own switches. Otherwise, the picture shows those that
+//! the challenge file lists in `switches`.
 
 use super::Painter;
 use crate::text::Text;

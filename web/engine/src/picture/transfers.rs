@@ -11,8 +11,8 @@ use tsunagu_protocol::picture::{Transfer, TransferKind};
 const MAX_TRANSFERS: usize = 4;
 
 impl Painter<'_> {
-    /// Returns the position of a disk, the ID of a pod and the transfer, for each attach that has
-    /// been refused since the state `shown`, and for each disk that has been written to.
+    /// Returns a [`Transfer`] for each attach that has been refused since the state `shown`, and
+    /// for each disk that has been written to since then, up to `MAX_TRANSFERS`.
     pub(super) fn transfers(&self, shown: &Cluster) -> Vec<Transfer> {
         let events = self.cluster.events().skip(shown.events().count());
         let refusals = events.filter_map(|event| {

@@ -13,7 +13,8 @@ use tsunagu_protocol::picture::{Mount, Wire};
 const MAX_MOUNTS: usize = 3;
 
 impl Painter<'_> {
-    /// Returns the line between a disk and the top of a slot on a node, if there is one.
+    /// Returns the state of the attachment line from `disk` to `slot`, which is one column of
+    /// `node`. Returns `None` if no line is drawn between them.
     pub(super) fn wire(
         &self,
         disk: &Storage<'_>,

@@ -9,7 +9,8 @@ use std::collections::BTreeMap;
 use tsunagu_i18n::Lang;
 use tsunagu_model::cluster::{PodId, World};
 
-/// What a caption and its frame add to the name of a pod.
+/// What is added to a pod's name to tell it apart from other pods with that name: "old" or "new", a
+/// number, or both.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Qualifier {
     /// Whether the pod is being replaced, or replaces another.
@@ -36,7 +37,7 @@ impl Qualifier {
         }
     }
 
-    /// Returns the word that precedes the name, if any.
+    /// Returns "old" for a pod that is being replaced, "new" for its replacement, or else `None`.
     pub(crate) fn age(self, lang: Lang) -> Option<&'static str> {
         Some(match self.age? {
             Age::Old => Text::Old.text(lang),

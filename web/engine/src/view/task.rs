@@ -7,7 +7,8 @@ use tsunagu_i18n::Lang;
 use tsunagu_playground::{CHALLENGES, Challenge, Check, FREE_PLAY, Prose, ScriptStep, Session};
 use tsunagu_protocol::{ChecklistItem, Debrief, Listing, Task};
 
-/// Returns [`Task::course`].
+/// Lists the built-in challenges in the order in which they are meant to be solved, followed by
+/// free play in each scenario. This list is the [`Task::course`].
 ///
 /// # Panics
 /// If a built-in challenge does not parse, which a test rules out.
@@ -32,8 +33,8 @@ pub fn course(lang: Lang) -> Rc<[Listing]> {
         .collect()
 }
 
-/// Returns the challenge of a session in its language. The caller fills in the fields that depend
-/// on how it was opened.
+/// Returns the session's challenge as a [`Task`], in the session's language. The caller fills in
+/// `source`, `has_started` and `error`, which depend on how the session was opened.
 pub(crate) fn task(session: &Session) -> Task {
     let (challenge, lang) = (session.challenge(), session.terminal().lang());
     let text = |prose: &Prose| prose.get(lang).to_owned();

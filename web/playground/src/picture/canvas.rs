@@ -21,7 +21,8 @@ pub(super) struct Canvas<'a> {
     pub(super) lang: Lang,
 }
 
-/// What a click on an object acts on.
+/// What the click handlers of the picture need: the selection to update, and the callback that
+/// dispatches actions.
 pub(super) struct Controls<'a> {
     pub(super) selection: UseStateHandle<Option<Selection>>,
     pub(super) dispatch: &'a Callback<Action>,

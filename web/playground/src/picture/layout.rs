@@ -5,14 +5,15 @@ use tsunagu_protocol::picture::{Machine, Picture, Slot, Wire};
 /// How many nodes without pods can share a column.
 const MAX_STACKED: usize = 3;
 
-/// A picture that fits a pane.
+/// A picture that has been reduced to the number of columns for which its pane has room.
 pub(super) struct Layout {
     pub(super) picture: Picture,
     /// Whether neighboring nodes without pods are drawn above each other.
     is_stacked: bool,
 }
 
-/// One machine, or several without slots that share a column.
+/// One machine, or several machines without pods or attachments that are drawn above each other in
+/// one column.
 pub(super) type Stack<'a> = &'a [Machine];
 
 /// A column of the lower row.
@@ -57,7 +58,8 @@ impl Layout {
         runs.flat_map(|run| run.chunks(MAX_STACKED)).collect()
     }
 
-    /// Returns each line, with its upper and its lower end as percentages of the width.
+    /// Returns each line from a disk to a node: its state, and the horizontal positions of its
+    /// upper and its lower end, as percentages of the picture's width.
     pub(super) fn wires(&self) -> Vec<(Wire, f64, f64)> {
         let center = |index: usize, count: usize| (index as f64 + 0.5) * 100.0 / count as f64;
         let (disks, columns) = (self.picture.disks.len(), self.columns());

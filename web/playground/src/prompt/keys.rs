@@ -28,11 +28,13 @@ pub(super) enum Mode {
     /// The arrow keys have gone this many lines back in the history. The string is what the reader
     /// had typed before that.
     Recalling(usize, String),
-    /// Ctrl-R has skipped this many matches of the text.
+    /// Ctrl-R is searching the history for the text at the prompt, and has skipped this many
+    /// matches.
     Searching(usize),
 }
 
-/// The text area and what its keys act on.
+/// Handles the events of the prompt's text area. It holds the text area, the input mode and the
+/// playground's state.
 #[derive(Clone)]
 pub(super) struct Keys {
     pub(super) pane: PaneProps,
@@ -51,7 +53,8 @@ impl Keys {
         }
     }
 
-    /// Returns a listener that calls one of the methods below.
+    /// Returns an event listener that calls `method`, such as [`Keys::on_key`], on a clone of
+    /// `self`.
     pub(super) fn listener<E: 'static>(&self, method: fn(&Keys, &E)) -> Callback<E> {
         let keys = self.clone();
         Callback::from(move |event| method(&keys, &event))
@@ -87,7 +90,8 @@ impl Keys {
         self.mode.borrow().clone()
     }
 
-    /// Returns what Ctrl-R or Tab has found, or an empty string.
+    /// Returns the history line that Ctrl-R has found or a "no match" message, or the candidates
+    /// that Tab has found, separated by spaces. In any other mode, returns an empty string.
     pub(super) fn found(&self) -> String {
         let state = &self.pane.state;
         match self.mode() {

@@ -17,7 +17,7 @@ pub(super) enum News {
     Opening,
     /// A command has printed something, and left the cluster and the task as they were.
     Output,
-    /// The cluster or the task has changed, in the steps of these frames.
+    /// The cluster or the task has changed. The frames show the steps that the cluster took.
     Change(Rc<[Frame]>),
 }
 

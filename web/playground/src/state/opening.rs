@@ -1,4 +1,6 @@
-//! Opening the work that the properties select, and opening it again.
+//! Opens the challenge that the [`PlaygroundProps`] select, and has the engine replay the reader's
+//! saved [`Work`](crate::work::Work) on it. This is repeated after a failure, or when another tab
+//! has changed the work.
 
 use super::{Context, Effect, Field, News, Pane, Playback, SOURCE, Screen, State};
 use crate::text::Text;
@@ -78,7 +80,8 @@ impl State {
                 .is_some_and(|saved| saved != self.work)
     }
 
-    /// Drops the requests so far, and has the engine open the work.
+    /// Drops the pending requests, and asks the engine to start the challenge and replay the saved
+    /// inputs, or else those in the link.
     pub(super) fn replay(&mut self) {
         let start = if self.target.is_embedded {
             Start::Embedded(self.props.challenge.as_str().into())

@@ -57,8 +57,9 @@ impl Playback {
         matches!(self.position, Position::Held(_))
     }
 
-    /// Returns whether a frame is held or replayed. The first playback counts as the present, since
-    /// the rest of the page waits for it.
+    /// Returns whether the picture is marked as showing an earlier state, which it is while a frame
+    /// is held or a change is played again. The first playback of a change is not marked, because
+    /// the task does not show the result of the change until that playback ends.
     pub(crate) fn shows_past(&self) -> bool {
         self.is_held() || (self.is_playing() && !self.delays_progress())
     }

@@ -6,8 +6,8 @@ use std::collections::VecDeque;
 use std::mem::discriminant;
 use tsunagu_protocol::{Change, Input, Request};
 
-/// How long one input may run, in milliseconds. The slowest that the simulator's own limits allow
-/// takes about five seconds on a laptop.
+/// How long one input may run, in milliseconds. The slowest input that the simulator's own limits
+/// allow takes about five seconds on a laptop.
 pub(super) const TIMEOUT: u32 = 30_000;
 
 /// What the engine is doing.
@@ -28,7 +28,8 @@ pub(crate) enum Engine {
 pub(crate) struct Queue {
     pub(crate) requests: VecDeque<Request>,
     pub(crate) engine: Engine,
-    /// How long the first request has run, in milliseconds. A suspended page does not count.
+    /// How long the first request has run, in milliseconds. Time during which the browser has
+    /// suspended the page does not count.
     pub(crate) elapsed: u32,
     /// The [stage](tsunagu_protocol::Reply::Stage) that the first request has reached.
     pub(super) stage: usize,
@@ -99,7 +100,8 @@ impl Queue {
         !self.requests.is_empty() || self.engine == Engine::Absent
     }
 
-    /// Returns whether the reader has had time to notice the wait.
+    /// Returns whether the engine is loading, or the first request has run long enough for the page
+    /// to show that it is still running.
     pub(crate) fn is_slow(&self) -> bool {
         self.elapsed >= TICK || self.engine == Engine::Loading
     }

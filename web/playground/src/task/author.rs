@@ -1,4 +1,5 @@
-//! What an author sees in place of the description: the texts to fill in, and what is left to do.
+//! What the author of a challenge sees in place of its description while trying it out: a form for
+//! the title, the description and the cause, and whether the recorded solution works.
 
 use crate::PaneProps;
 use crate::panels::share_button;

@@ -1,4 +1,4 @@
-//! The goal of a challenge: a checklist, or the current step of a guided one.
+//! The goal of a challenge: a checklist or, in a guided challenge, only the current step.
 
 use crate::PaneProps;
 use crate::prose::prose;
