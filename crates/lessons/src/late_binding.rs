@@ -1,6 +1,10 @@
 //! The `late-binding` lesson. It follows [a guide to late binding in GKE Agent Sandbox][guide],
 //! which these modules call "the guide".
 //!
+//! In these modules, a *session* is one user's use of a sandbox. The *agent* is the program in the
+//! sandbox that works on the user's files. The *orchestrator* is the service that starts and ends
+//! sessions, and the *node daemon* is a privileged pod that mounts volumes at its request.
+//!
 //! The modules [`host_mount`] and [`steps`] each implement a [`Scenario`] for the figures without a
 //! clock. The module [`cold_start`] simulates two platforms over time.
 //!
@@ -50,7 +54,7 @@ pub trait Scenario: Sized {
         permalink::create(Self::SLUG, &actions)
     }
 
-    /// Decodes the body of a link.
+    /// Decodes the [body of a permalink](crate::permalink).
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed.

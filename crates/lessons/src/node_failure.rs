@@ -1,4 +1,7 @@
 //! The `node-failure` lesson: a node fails, and the reader guesses the downtime and compares fixes.
+//!
+//! A *fix* is the operator's response to the failure, such as force deleting the pod. An [`Outage`]
+//! specifies the workload, its volume, the kind of failure, the fix and the time of the fix.
 
 pub mod simulation;
 pub mod text;
@@ -19,7 +22,7 @@ use tsunagu_model::variants;
 pub enum Scene {
     /// The reader guesses the downtime of [`QUIZ`].
     Downtime,
-    /// The reader tries fixes for that outage, one at a time.
+    /// The reader tries fixes for the outage in [`QUIZ`], one at a time.
     Failover,
     /// The reader can select every fix and change every setting.
     Full,
@@ -55,7 +58,8 @@ impl Scene {
         }
     }
 
-    /// Returns whether a state shows the outage. The quiz hides it until the reader has guessed.
+    /// Returns whether the figure shows what happens after the failure. [`Scene::Downtime`] hides
+    /// it until the reader has guessed.
     #[must_use]
     pub fn reveals(self, state: FigureState) -> bool {
         self != Scene::Downtime || state.guess.is_some()
@@ -67,7 +71,7 @@ impl Scene {
         permalink::create(self.slug(), &state)
     }
 
-    /// Decodes the body of a link.
+    /// Decodes the [body of a permalink](crate::permalink).
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed, or the scene cannot reach its state.
@@ -107,7 +111,8 @@ pub const MIN_FIX_DELAY: Millis = Millis::secs(5);
 /// The end of the timeline, counted from the failure. Every outage has settled by then.
 pub const END: Millis = Millis::minutes(22);
 
-/// Returns the delay for a position of the slider, which counts minutes.
+/// Returns the time from the failure to the fix, for the number of minutes that the reader selected
+/// with the slider. It is at least [`MIN_FIX_DELAY`].
 #[must_use]
 pub fn fix_delay(minutes: u8) -> Millis {
     Millis::minutes(minutes.into()).max(MIN_FIX_DELAY)
@@ -182,7 +187,7 @@ impl Guess {
 /// The state of the figure, as stored in a permalink.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FigureState {
-    /// One of [`outages`].
+    /// The selected outage, which is one of [`outages`].
     pub outage: Outage,
     /// The reader's guess, if there is one.
     pub guess: Option<Guess>,

@@ -26,8 +26,8 @@ pub enum Scene {
     Full,
 }
 
-/// The index in [`VOLUMES`] of the PV that, in [`Scene::Class`], holds the orders that were
-/// restored from a backup. It has no StorageClass.
+/// The index in [`VOLUMES`] of the PV that holds data restored from a backup in [`Scene::Class`].
+/// It has no StorageClass.
 pub const RESTORED_VOLUME: usize = 1;
 
 impl Scene {
@@ -97,7 +97,7 @@ impl Scene {
         }
     }
 
-    /// Returns the request that results from these actions.
+    /// Returns the settings of the PVC, its StorageClass and its pod after these actions.
     #[must_use]
     pub fn request(self, actions: &[UserAction]) -> Request {
         let mut request = Request {
@@ -119,7 +119,7 @@ impl Scene {
         permalink::create(self.slug(), &actions)
     }
 
-    /// Decodes the body of a link.
+    /// Decodes the [body of a permalink](crate::permalink).
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed, or the scene lacks one of its actions.
@@ -150,7 +150,7 @@ pub enum UserAction {
     SetSize(String),
     /// Requests only the access mode with this index in [`AccessMode::ALL`].
     SetAccessMode(usize),
-    /// Selects an option for one of the other fields.
+    /// Sets a field to the value with this index in [`Field::options`].
     SelectOption(Field, usize),
 }
 

@@ -1,5 +1,8 @@
 //! The scenario of the `reclaim` lesson: what happens to the data when a PVC is deleted and
 //! recreated.
+//!
+//! The *original* PVC, PV and data are those in the initial [`world`], before the reader deletes
+//! anything.
 
 pub mod text;
 
@@ -242,7 +245,7 @@ impl UserAction {
 }
 
 impl DataLocation {
-    /// Returns the figure's `data-outcome` for this location.
+    /// Returns the value of the figure's `data-outcome` HTML attribute for this location.
     #[must_use]
     pub const fn slug(self) -> &'static str {
         match self {
@@ -270,7 +273,7 @@ impl DataLocation {
     }
 }
 
-/// Decodes the body of a link.
+/// Decodes the [body of a permalink](crate::permalink).
 ///
 /// # Errors
 /// [`LinkError::InvalidState`] if the body is malformed.

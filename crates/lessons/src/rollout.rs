@@ -107,7 +107,7 @@ impl Target {
 /// The reader's choices.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Scenario {
-    /// The configuration.
+    /// The configuration of the Deployment and its PVC.
     pub setup: Setup,
     /// The node for the new pod, or `None` if the update has not been started.
     pub target: Option<Target>,
@@ -152,7 +152,7 @@ impl FigureState {
         permalink::create(SLUG, self)
     }
 
-    /// Decodes the body of a link.
+    /// Decodes the [body of a permalink](crate::permalink).
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed, or the run has no such frame.

@@ -27,9 +27,10 @@ pub struct Terminal {
     pub manifests: Vec<String>,
     /// Command lines, each with its output.
     pub commands: Vec<(String, String)>,
-    /// How the commands differ from the figure.
+    /// A note on how the output of the commands differs from what the figure shows.
     pub caveat: Option<Caveat>,
-    /// Whether the figure draws this terminal itself, and so needs no panel.
+    /// Whether the figure draws this terminal itself, so that the page shows no separate panel for
+    /// it.
     pub is_in_figure: bool,
     /// The source of the input for the diagnosis page. It is `None` if there is nothing to
     /// diagnose, or if a diagnosis would give away the answer to a quiz.
@@ -80,7 +81,7 @@ impl Terminal {
         }
     }
 
-    /// Returns whether there is a [`dump`](Terminal::dump).
+    /// Returns whether [`dump`](Terminal::dump) has any input for the diagnosis page.
     #[must_use]
     pub const fn has_dump(&self) -> bool {
         self.dump.is_some()
@@ -115,7 +116,8 @@ pub(crate) fn prompted((command, output): &(String, String)) -> String {
 /// has no terminal for that figure.
 pub type Observe = fn(&str, &str) -> Result<Option<Terminal>, LinkError>;
 
-/// An [`Observe`] function for the figures of all bundles.
+/// Returns the terminal for the figure `slug` in the state that the permalink body `body` encodes,
+/// or `None` if that figure has none. This is the [`Observe`] function for all bundles.
 ///
 /// # Errors
 /// If the body is not a state of the figure.
@@ -127,16 +129,18 @@ pub fn any(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
         .transpose()
 }
 
-/// Returns the terminal for a permalink code, or `None` if its figure has none.
+/// Returns the terminal for the state that a permalink encodes, or `None` if its figure has none.
 ///
 /// # Errors
-/// If the code is invalid.
+/// If the permalink is invalid.
 pub fn observe(code: &str) -> Result<Option<Terminal>, LinkError> {
     permalink::decode(code).and_then(|(slug, body)| any(slug, body))
 }
 
-/// Returns the cluster, its events, and the file that the figure draws on its first PV, for the
-/// permalink code of a storage figure. Returns `None` for any other code.
+/// Returns the simulated cluster, its events, and the file that the figure draws on its first PV,
+/// for the state that a permalink encodes. Returns `None` if the permalink is invalid, or its
+/// figure is not in the bundle [`CHAPTER`](crate::CHAPTER) or [`CLUSTER`](crate::CLUSTER), or has
+/// no cluster.
 #[must_use]
 pub fn storage_cluster(code: &str, lang: Lang) -> Option<(World, Vec<Event>, File)> {
     let (slug, body) = permalink::decode(code).ok()?;

@@ -47,8 +47,8 @@ impl Comparison {
     }
 
     /// Returns the platforms after one more user has arrived, up to a limit of [`MAX_USERS`]. Any
-    /// arrivals later than the new one are dropped, which happens if the reader clicks during a
-    /// replay.
+    /// arrivals later than the new one are dropped. They exist if the reader adds a user while the
+    /// figure is showing an earlier time.
     #[must_use]
     pub fn with(&self, arrival: Arrival) -> Comparison {
         let mut arrivals = self.arrivals();
@@ -105,7 +105,7 @@ impl Comparison {
         permalink::create(SLUG, &self.arrivals())
     }
 
-    /// Decodes the body of a link.
+    /// Decodes the [body of a permalink](crate::permalink).
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed, or has arrivals that the figure cannot

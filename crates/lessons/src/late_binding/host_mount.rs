@@ -1,5 +1,7 @@
 //! A volume that is mounted on a node, inside the emptyDir of a running pod: how it reaches the pod,
 //! and what becomes of its files when the pod is deleted.
+//!
+//! The [lesson](super) defines *session*, *agent* and *node daemon*.
 
 use super::{Scenario, mount_command, ready_command};
 use alloc::vec;
@@ -73,7 +75,7 @@ impl Setting {
     /// Both settings.
     pub const ALL: [Setting; 2] = variants();
 
-    /// Returns whether the template has this setting.
+    /// Returns whether a SandboxTemplate has this setting.
     #[must_use]
     pub fn is_on(self, template: &Template) -> bool {
         match self {
@@ -98,7 +100,7 @@ impl Setting {
 pub enum Action {
     /// Performs a step.
     Perform(Step),
-    /// Toggles a setting, and replays all steps with the changed template.
+    /// Toggles a setting of the SandboxTemplate, and replays all steps with the changed template.
     Toggle(Setting),
 }
 
@@ -126,7 +128,8 @@ pub enum Status {
     FilesWiped,
 }
 
-/// The cluster after the reader's actions. Its session is on [`POD`], with [`VOLUME`].
+/// The state of the `host-mount` or `unmount` figure after the reader's actions. The user's session
+/// runs in the pod [`POD`], and its files are on [`VOLUME`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HostMount {
     /// The state of the simulator.

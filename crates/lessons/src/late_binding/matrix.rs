@@ -47,7 +47,7 @@ pub enum TerminationPath {
     Restart,
 }
 
-/// The effect of a finalizer on a termination path.
+/// What a finalizer achieves when a pod is terminated in one of the ways in [`TerminationPath`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum FinalizerEffect {
     /// The pod keeps running.
@@ -56,14 +56,14 @@ pub enum FinalizerEffect {
     KeepsObject,
     /// The finalizer has no effect.
     NoEffect,
-    /// The finalizer is not needed, because the pod does not stop on this path.
+    /// The finalizer is not needed, because the pod keeps running without it.
     NotNeeded,
 }
 
 /// A row of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct MatrixRow {
-    /// The termination path.
+    /// The way in which the pod is terminated.
     pub path: TerminationPath,
     /// The effect of the claim's finalizer.
     pub claim: FinalizerEffect,

@@ -89,7 +89,7 @@ pub enum Delay {
     Mount,
     /// The provisioning of a volume, for a warm pod.
     Provisioning,
-    /// The rest of the startup of a pod in the pool.
+    /// The remaining startup time of a pod that was taken from the pool before it was warm.
     Refill,
     /// The whole startup of a new pod.
     ColdStart,

@@ -18,7 +18,7 @@ use tsunagu_model::sandbox::{
 };
 use tsunagu_model::{Model, variants};
 
-/// A step of the orchestrator.
+/// A step of the orchestrator, which is the service that starts and ends users' sessions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Stage {
@@ -52,7 +52,7 @@ impl Stage {
         self.into()
     }
 
-    /// Returns the omission of this stage, if the reader can skip it.
+    /// Returns the [`Omission`] that skips this stage, or `None` if the reader cannot skip it.
     #[must_use]
     pub const fn omission(self) -> Option<Omission> {
         match self {
@@ -134,7 +134,8 @@ impl GuideRun {
         &last.world
     }
 
-    /// Returns the pod of the next session. If it has none, returns the pod of the first session.
+    /// Returns the pod of the second session, which [`Stage::Resume`] starts. If that session has
+    /// no pod, returns the pod of the first session.
     #[must_use]
     pub fn next_pod(&self) -> PodId {
         let world = self.final_state();

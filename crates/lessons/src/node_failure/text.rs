@@ -306,8 +306,9 @@ fn nearest_minute(time: Millis) -> u64 {
     (time.0 + MILLIS_PER_MINUTE / 2) / MILLIS_PER_MINUTE
 }
 
-/// Formats the time from the reader's action until the pod runs again. Returns a label instead if
-/// the pod never recovers, may not recover, or would recover without the fix.
+/// Formats the time from the fix until the pod runs again, or from the failure if the fix is to
+/// wait. Returns a label instead if the pod never recovers, may not recover, or would recover
+/// without the fix.
 #[must_use]
 pub fn recovery_time(result: &FixResult, lang: Lang) -> String {
     let delay = result.outage.fix_delay;
@@ -384,7 +385,7 @@ pub const fn wait_label(wait: WaitReason, duration: Option<Millis>) -> Option<La
     })
 }
 
-/// Formats the time at which the reader acts.
+/// Returns the phrase that says how long after the failure the fix is applied.
 #[must_use]
 pub fn action_time(delay: Millis, lang: Lang) -> String {
     let phrase = if delay <= MIN_FIX_DELAY {

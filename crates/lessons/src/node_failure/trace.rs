@@ -31,14 +31,14 @@ pub struct OutageTrace {
 }
 
 impl OutageTrace {
-    /// Returns whether this rule is the root cause at any time.
+    /// Returns whether `rule` is, at any time, the root cause of no pod being Ready.
     #[must_use]
     pub fn waits_for(&self, rule: Rule) -> bool {
         spans(&self.wait_reasons).any(|span| span.state == WaitReason::Blocked(rule))
     }
 
-    /// Returns the length of the first period in which this rule is the root cause, or `None` if
-    /// there is no such period or it never ends.
+    /// Returns the length of the first period in which `rule` is the root cause of no pod being
+    /// Ready, or `None` if there is no such period or it never ends.
     #[must_use]
     pub fn wait_duration(&self, rule: Rule) -> Option<Millis> {
         spans(&self.wait_reasons)
@@ -87,7 +87,7 @@ pub fn state_at<T: Copy>(series: &[(Millis, T)], time: Millis) -> Option<T> {
 pub enum WaitReason {
     /// A pod is Ready.
     Ready,
-    /// This rule is the root cause.
+    /// No pod is Ready, and this rule of the `cluster` simulator is the root cause.
     Blocked(Rule),
     /// The pod is gone, and no controller replaces it.
     Unmanaged,

@@ -36,9 +36,9 @@ pub type Click = (Failure, UserAction);
 /// The state that the figure draws for a cluster at one time. The arrays are for node-a and node-b.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Frame {
-    /// Whether the volume is attached.
+    /// Whether the volume is attached to each node.
     pub attached: [bool; 2],
-    /// Whether a pod really runs.
+    /// Whether a pod's process is running on each node, regardless of the status in kubectl.
     pub running: [bool; 2],
     /// The status of the pod in kubectl.
     pub status: &'static str,
@@ -151,7 +151,7 @@ pub fn permalink(clicks: &[Click]) -> String {
     permalink::create(SLUG, &clicks)
 }
 
-/// Decodes the body of a link.
+/// Decodes the [body of a permalink](crate::permalink).
 ///
 /// # Errors
 /// [`LinkError::InvalidState`] if the body is malformed.
@@ -209,7 +209,8 @@ texts! {
     }
 }
 
-/// Returns the name of the cluster with this failure, which does not give the failure away.
+/// Returns the display name of the cluster in which node-a has this failure. The name does not
+/// reveal the kind of failure.
 #[must_use]
 pub fn name(failure: Failure, lang: Lang) -> &'static str {
     match failure {

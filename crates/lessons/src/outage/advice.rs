@@ -31,7 +31,7 @@ pub enum RunbookStep {
     DoNotTaint(NodeId),
     /// A storage backend is down. Bring it back, because its volumes cannot be attached elsewhere.
     RepairStorage {
-        /// The index of the storage backend among the machines.
+        /// The index of the storage backend in [`Layout::machines`].
         machine: usize,
     },
 }

@@ -103,7 +103,7 @@ const THREE_SITE_LINKS: LinkTable = &[
 /// The round-trip time of every link between sites.
 const LINK_ROUND_TRIP: Millis = Millis(20);
 
-/// The infrastructure of an example.
+/// The infrastructure of an example cluster: its machines, failure domains and network links.
 pub(super) struct Tables {
     pub(super) machines: MachineTable,
     pub(super) domains: DomainTable,

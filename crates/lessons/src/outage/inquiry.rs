@@ -1,6 +1,7 @@
-//! The `outage` figure: two shops, of which only the one with the alarming dashboard takes orders.
-//! The reader guesses which shop works by sending it an order, and then looks for the failed part
-//! in the cluster of the broken shop.
+//! The `outage` figure: two online shops, each in its own cluster. The first has a healthy etcd but
+//! cannot serve orders. The second has lost etcd quorum, yet serves them. The reader guesses which
+//! shop works by sending it an order, and then looks for the failed part in the cluster of the
+//! broken shop.
 
 use super::request_path::Run;
 use super::shop::{Part, Status};
@@ -98,7 +99,7 @@ impl Inquiry {
         permalink::create(SLUG, &self.clicks)
     }
 
-    /// Decodes the body of a link.
+    /// Decodes the [body of a permalink](crate::permalink).
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed, or inspects a part that is not drawn.

@@ -1,4 +1,6 @@
 //! Combines the simulations of an outage with early, typical and late timing into one report.
+//!
+//! A pod is *working* if its process is running and can reach its volumes.
 
 use super::layout::{AppSpec, Layout, MachineRole};
 use super::rule::Rule;
@@ -134,7 +136,7 @@ impl Recovery {
 /// The effect of an outage on a load balancer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct LoadBalancerReport {
-    /// The index of the load balancer among the machines.
+    /// The index of the load balancer in [`Layout::machines`].
     pub machine: usize,
     /// The availability of each workload over time.
     pub served: Vec<TimeSeries<Availability>>,
@@ -143,7 +145,7 @@ pub struct LoadBalancerReport {
 /// The effect of an outage on a workload.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct WorkloadReport {
-    /// The workload's ID in the cluster model of the checkpoints.
+    /// The workload's ID in [`Checkpoint::cluster`].
     pub workload: WorkloadId,
     /// The number of working pods over time.
     pub working: TimeSeries<u32>,
@@ -156,11 +158,11 @@ pub struct WorkloadReport {
 /// The effect of an outage on a volume.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct VolumeReport {
-    /// The volume's ID in the cluster model of the checkpoints.
+    /// The volume's ID in [`Checkpoint::cluster`].
     pub volume: VolumeId,
-    /// The index of the storage backend that holds the volume.
+    /// The index in [`Layout::machines`] of the storage backend that holds the volume.
     pub storage_backend: Option<usize>,
-    /// Whether that backend is down during the outage.
+    /// Whether the volume's storage backend is down during the outage.
     pub is_storage_down: bool,
 }
 

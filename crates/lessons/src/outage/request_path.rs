@@ -1,6 +1,8 @@
 //! The `request-path` figure: the [`shop`] keeps running while the reader switches its parts off
 //! and on.
 //!
+//! An *order* is a customer's request to the shop.
+//!
 //! The figure advances in [`Tick`]s, and draws one order and one `kubectl apply` in each. A click
 //! simulates all the ticks that follow from it. The next click takes effect at the tick that is on
 //! screen, and replaces the ticks after it.
@@ -62,9 +64,9 @@ pub struct Tick {
     pub elapsed: Millis,
     /// The state of the cluster.
     pub status: Status,
-    /// The orders of all earlier ticks.
+    /// How many orders succeeded and failed in all earlier ticks.
     pub orders: Tally,
-    /// The `kubectl apply` commands of all earlier ticks.
+    /// How many `kubectl apply` commands succeeded and failed in all earlier ticks.
     pub applies: Tally,
 }
 
@@ -155,8 +157,8 @@ impl Run {
         &self.ticks[self.settled_tick()].status
     }
 
-    /// Returns the state of the simulators in the [`result`](Run::result), and the events that have
-    /// led there.
+    /// Returns the state of the quorum and cluster simulators once the cluster has settled after
+    /// the last click, and all their events until then.
     #[must_use]
     pub fn history(&self) -> (Checkpoint, Vec<TimedEvent>) {
         let mut simulation = self.simulation.clone();
@@ -170,7 +172,7 @@ impl Run {
         permalink::create(SLUG, &self.clicks)
     }
 
-    /// Decodes the body of a link.
+    /// Decodes the [body of a permalink](crate::permalink).
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed, has more than 500 clicks, or has a click

@@ -1,4 +1,5 @@
-//! The cluster of the lesson's figures: an online shop, and the parts that can be switched off.
+//! The cluster of the lesson's figures: an online shop, and the parts that can be switched off. An
+//! *order* is a customer's request, which the shop's pod writes to its volume.
 //!
 //! The load balancer and two members of etcd are in site A. The third member, the shop's two nodes
 //! and its volume are in site B, so every order crosses the VPN. The volume is a file share, which
@@ -48,7 +49,7 @@ pub enum Part {
     LoadBalancer,
     /// The link between the sites.
     Vpn,
-    /// The node that runs the first pod.
+    /// The node on which the shop's pod runs initially.
     NodeB1,
     /// The spare node.
     NodeB2,
@@ -56,9 +57,9 @@ pub enum Part {
     Storage,
     /// A member of etcd in site A.
     M1,
-    /// The other member in site A.
+    /// The second member of etcd in site A.
     M2,
-    /// The member in site B.
+    /// The member of etcd in site B.
     M3,
 }
 
@@ -185,7 +186,7 @@ impl Status {
             .is_some_and(|(_, pod)| pod.state >= PodState::NotReady)
     }
 
-    /// Returns the parts that an order passes on its way to the disk, in order.
+    /// Returns the parts that an order passes through, from the load balancer to the file server.
     #[must_use]
     pub fn order_path(&self) -> [Part; 4] {
         let node = self.pod().map_or(Part::NodeB1, |(node, _)| node);

@@ -240,7 +240,7 @@ impl Simulation {
         self.result.events
     }
 
-    /// Takes exactly these domains down from now on.
+    /// Sets the failure domains that are down from now on. All other domains are up.
     pub(super) fn set_failed(&mut self, failed: Domains) {
         let at = self.now();
         self.begin_stage(&Stage { at, failed });

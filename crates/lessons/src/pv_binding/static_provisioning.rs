@@ -214,7 +214,7 @@ pub enum Outcome {
     Invalid(Rule),
     /// The PVC binds to the PV with this index in [`VOLUMES`].
     Bound(usize),
-    /// No PV matches, so the provisioner of `standard` creates one.
+    /// No PV matches, so the provisioner of the `standard` StorageClass creates one.
     Provisioned,
     /// No PV matches, and this rule prevents provisioning.
     Pending(Rule),
@@ -223,7 +223,7 @@ pub enum Outcome {
 /// The result of matching one PV against the PVC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VolumeMatch {
-    /// The PV was not checked.
+    /// The PV was not checked, because the PVC is invalid or the PV does not exist in this scene.
     NotChecked,
     /// The PVC binds to this PV.
     Chosen,

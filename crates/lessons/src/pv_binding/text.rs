@@ -211,7 +211,8 @@ texts! {
     }
 }
 
-/// Returns the note shown next to a PV.
+/// Returns the note next to a PV that says whether the PVC binds to it and, if not, why. It is
+/// empty if the PV was not checked.
 #[must_use]
 pub fn note(volume_match: VolumeMatch, lang: Lang) -> &'static str {
     let note = match volume_match {
@@ -232,7 +233,8 @@ pub fn note(volume_match: VolumeMatch, lang: Lang) -> &'static str {
     note.text(lang)
 }
 
-/// Returns the note shown next to the PV that could be provisioned.
+/// Returns the note that says whether a new PV is provisioned for the PVC. It is empty if the PVC
+/// is invalid.
 #[must_use]
 pub fn note_on_new_volume(outcome: Outcome, lang: Lang) -> &'static str {
     let note = match outcome {

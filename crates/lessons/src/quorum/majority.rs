@@ -27,7 +27,7 @@ const PLACEMENT: PlacementSpec = PlacementSpec {
     links: &[("site-a", "site-b", &[])],
 };
 
-/// The reader's choice.
+/// The state of the figure: which failure domain the reader has switched off.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SingleFailure {
     /// The one domain that is down, if any.
@@ -53,7 +53,7 @@ impl SingleFailure {
         permalink::create(SLUG, &self)
     }
 
-    /// Decodes the body of a link.
+    /// Decodes the [body of a permalink](crate::permalink).
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed, or its domain does not exist.

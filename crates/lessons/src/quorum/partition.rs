@@ -321,7 +321,7 @@ pub fn permalink(clicks: &[Click]) -> String {
     permalink::create(SLUG, &clicks)
 }
 
-/// Decodes the body of a link into the clicks to replay.
+/// Decodes the [body of a permalink](crate::permalink) into the clicks to replay.
 ///
 /// # Errors
 /// [`LinkError::InvalidState`] if the body is malformed.

@@ -96,7 +96,7 @@ impl FourthMember {
     }
 }
 
-/// What a layout demonstrates.
+/// The conclusion about fault tolerance that the figure draws from a [`Layout`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Finding {
     /// This host runs at least two of the three members.
@@ -190,7 +190,7 @@ impl Layout {
         (site, votes)
     }
 
-    /// Returns what the layout demonstrates.
+    /// Returns the conclusion about fault tolerance that the figure draws from this layout.
     #[must_use]
     pub fn finding(self) -> Finding {
         let (placement, points) = (self.placement(), self.single_points());
@@ -215,7 +215,7 @@ impl Layout {
         permalink::create(SLUG, &self)
     }
 
-    /// Decodes the body of a link.
+    /// Decodes the [body of a permalink](crate::permalink).
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed.

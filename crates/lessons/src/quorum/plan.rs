@@ -93,7 +93,8 @@ impl Plan {
         permalink::create(SLUG, &(self.clone(), commands))
     }
 
-    /// Decodes the body of a link into the initial state and the commands to replay.
+    /// Decodes the [body of a permalink](crate::permalink) into the initial state and the commands
+    /// to replay.
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed, or the placement, timers or leader are
@@ -102,7 +103,8 @@ impl Plan {
         permalink::read(body)
     }
 
-    /// Applies the commands in order and returns the timeline.
+    /// Applies the commands to the initial state in order, and returns the resulting cluster with
+    /// the history of those commands.
     #[must_use]
     pub fn replay(self, commands: impl IntoIterator<Item = Command>) -> Timeline<World, Plan> {
         let mut timeline = Timeline::from_start(self);

@@ -1,4 +1,7 @@
 //! The `slow-vpn` figure: how slow the link between two sites can be before elections fail.
+//!
+//! The members m1 and m2 are in one site, and m3 is across the VPN. When the leader m1 fails, m2
+//! needs the vote of m3 to succeed it.
 
 use super::MemberStatus;
 use super::examples::PlacementSpec;
@@ -55,7 +58,8 @@ pub enum Stage {
 /// A message between two members, which is answered at once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Message {
-    /// When it is sent, on the clock of [`SlowVpn::stages`].
+    /// When it is sent, counted from the start of the playback like the times in
+    /// [`SlowVpn::stages`].
     pub at: Millis,
     /// The sender.
     pub from: MemberId,
@@ -68,7 +72,7 @@ pub struct Message {
 /// The reader's choices.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SlowVpn {
-    /// An index into [`ROUND_TRIPS`].
+    /// The position of the slider for the VPN's round-trip time, as an index into [`ROUND_TRIPS`].
     pub position: usize,
     /// Whether m1, which leads at first, has failed. Its successor needs a vote from across the VPN.
     pub is_leader_down: bool,
@@ -112,8 +116,9 @@ impl SlowVpn {
         Settings::default().timers.margin(self.latency())
     }
 
-    /// Returns each stage with its time. A real member picks a random timeout of up to twice the
-    /// one used here. An election takes two round trips: the pre-vote and the vote.
+    /// Returns each stage with its time since the start of the playback. The times assume that a
+    /// follower waits for exactly the election timeout, whereas a real one picks a random time of
+    /// up to twice as long. An election takes two round trips: the pre-vote and the vote.
     #[must_use]
     pub fn stages(self) -> Vec<(Millis, Stage)> {
         if !self.is_leader_down {
@@ -132,7 +137,7 @@ impl SlowVpn {
         stages
     }
 
-    /// Returns the messages that are sent before `end`.
+    /// Returns the heartbeats and vote requests that are sent before `end`.
     #[must_use]
     pub fn messages(self, end: Millis) -> Vec<Message> {
         let (world, timers, stages) = (self.world(), Settings::default().timers, self.stages());
@@ -175,7 +180,7 @@ impl SlowVpn {
         permalink::create(SLUG, &self)
     }
 
-    /// Decodes the body of a link.
+    /// Decodes the [body of a permalink](crate::permalink).
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed or the position is out of range.

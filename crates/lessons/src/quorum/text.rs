@@ -149,7 +149,7 @@ pub fn domains(world: &World, domains: Domains, lang: Lang) -> String {
     .fill("{domains}", world, lang)
 }
 
-/// Describes a cluster function.
+/// Describes a function that a Kubernetes cluster provides, such as restarting crashed containers.
 #[must_use]
 pub fn cluster_function(function: ClusterFunction, lang: Lang) -> &'static str {
     let name = match function {

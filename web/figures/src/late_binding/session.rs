@@ -9,20 +9,21 @@ use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::permalink::{self, LinkError};
 use yew::prelude::*;
 
-/// A scenario that can be drawn.
+/// A [`Scenario`] with the picture, verdict and hints that a figure needs to show it.
 pub(super) trait Drawn: Scenario + Clone + 'static {
     /// Returns the verdict on this state.
     fn verdict(&self, lang: Lang) -> Verdict;
 
-    /// See [`State::hint`].
+    /// Returns the next action toward a discovery. See [`State::hint`].
     fn hint(&self, discovery: Self::Discovery, lang: Lang) -> Option<Hint<Self::Action>>;
 
-    /// See [`State::is_prelude`].
+    /// Returns whether a discovery only prepares for later ones. See [`State::is_prelude`].
     fn is_prelude(_discovery: Self::Discovery) -> bool {
         false
     }
 
-    /// See [`State::restart_hint`].
+    /// Returns the hint that makes an unreachable discovery reachable again. See
+    /// [`State::restart_hint`].
     fn restart_hint(_discovery: Self::Discovery, lang: Lang) -> Hint<Self::Action> {
         Hint::reset(lang)
     }
@@ -32,7 +33,7 @@ pub(super) trait Drawn: Scenario + Clone + 'static {
         Vec::new()
     }
 
-    /// See [`View::evidence`].
+    /// Returns terminal output that supports the verdict, if any. See [`View::evidence`].
     fn evidence(&self, _scene: &Scene<Self>) -> Option<String> {
         None
     }
@@ -41,7 +42,7 @@ pub(super) trait Drawn: Scenario + Clone + 'static {
     fn picture(&self, scene: &Scene<Self>, context: &Context<Self::Action>) -> Html;
 }
 
-/// The part of a scenario that one figure shows.
+/// One figure's opening state, controls and discoveries. Several figures can share a [`Scenario`].
 #[derive(Clone)]
 pub(super) struct Scene<S: Scenario + 'static> {
     pub(super) slug: &'static str,

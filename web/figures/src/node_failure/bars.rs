@@ -45,7 +45,7 @@ impl BarKind {
     }
 }
 
-/// A period in the lane of one node.
+/// A bar of the timeline: a period in the row (*lane*) of one node.
 pub(super) struct Bar {
     /// The state that the bar represents.
     pub(super) kind: BarKind,
@@ -55,7 +55,7 @@ pub(super) struct Bar {
     pub(super) from: f64,
     /// The end, or `None` if the period never ends.
     pub(super) to: Option<f64>,
-    /// The label, unless this is one of the waits of a normal start.
+    /// The text on the bar, or `None` for a wait that lasts only seconds.
     pub(super) caption: Option<String>,
 }
 

@@ -19,8 +19,8 @@ pub(super) struct FixesProps {
     pub(super) tried: Vec<Fix>,
     /// The result of each fix.
     pub(super) simulation: Rc<Simulation>,
-    /// The scenario that the hint suggests next. If it differs from the current scenario
-    /// only in its fix, the card for that fix is highlighted.
+    /// The outage that the hint suggests next. If it differs from the current outage only in its
+    /// fix, the card for that fix is highlighted.
     pub(super) next: Option<Outage>,
     /// Called with the new outage when a fix is selected.
     pub(super) onselect: Callback<Outage>,

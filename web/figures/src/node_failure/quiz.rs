@@ -1,4 +1,4 @@
-//! The quiz of `downtime`: how long after its node fails does a pod run again?
+//! The quiz of the `downtime` figure: how long after its node fails does a pod run again?
 
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_failure::Guess;

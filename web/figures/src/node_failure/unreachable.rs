@@ -148,8 +148,9 @@ fn frame(cluster: &Cluster, playback: Option<&Clock>) -> Frame {
     }
 }
 
-/// Returns the file of orders on a cluster's volume, at the position of `playback` or else at the
-/// end. Both pods have the same name, so each line is labeled with the name of its writer's node.
+/// Returns the file that the pods have written to a cluster's volume, up to the position of
+/// `playback` or else to the end. Both pods have the same name, so each line is labeled with the
+/// name of its writer's node.
 pub(crate) fn orders(cluster: &Cluster, playback: Option<&Clock>) -> Orders {
     let [old, new] = [0, 1].map(|node| (Writer(node), NODES[node].0));
     let mut orders = Orders::default();

@@ -22,8 +22,9 @@ type Point = (u16, u16);
 /// The height of the drawing, in sixteenths of a rem.
 const HEIGHT: u16 = 398;
 
-/// The color in which orders are drawn: their wires, the tokens that move along those wires, and
-/// their lines on the disk.
+/// The color of customers' orders in the drawing. It is used for the wires that carry them, the
+/// icons that move along those wires, and the line that each order adds to the file on the shop's
+/// volume.
 pub(super) const ORDERS: Writer = Writer(0);
 
 /// What travels along a wire.
@@ -155,7 +156,8 @@ impl Wire {
     }
 }
 
-/// Returns the cues of a tick that plays during `span`: one request on each wire that has traffic.
+/// Returns the animations of one [`Tick`]: a request travels along each wire that has traffic.
+/// `span` is when the tick plays, in milliseconds of playback.
 pub(super) fn cues(status: &Status, span: Range<u32>) -> Vec<Cue> {
     let cue = |(index, wire): (usize, &Wire)| {
         let (token, direction) = match (wire.traffic(status), wire.stream) {

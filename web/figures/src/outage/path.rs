@@ -1,4 +1,5 @@
-//! The chain of parts that an order to the first shop passes through.
+//! The part of the `outage` figure that draws the [`PATH`] of a customer's order to the broken
+//! shop, from the load balancer to the storage.
 
 use super::{status, term};
 use crate::figure::Context;
@@ -58,7 +59,8 @@ fn stop(part: Part, inquiry: &Inquiry, context: &Context<Click>) -> Html {
     }
 }
 
-/// Returns the cues that send requests along the path, into the queue of the part that is down.
+/// Returns the animations in which requests travel along the path, and queue up in front of the
+/// part that is down.
 pub(super) fn queued_requests() -> Vec<Cue> {
     let route = [".entrance", ".queue"].map(String::from);
     let request = |index: u32| {

@@ -19,7 +19,8 @@ pub(super) struct ManifestsProps {
     pub(super) request: Request,
     /// The binding result, or `None` before the first click.
     pub(super) result: Option<MatchResult>,
-    /// Whether to show the current values as selected.
+    /// Whether to mark the current value of each field as selected. Except in the figure with every
+    /// field, nothing is marked until the first click.
     pub(super) has_selection: bool,
     /// The click to highlight as the suggestion.
     pub(super) next: Option<UserAction>,

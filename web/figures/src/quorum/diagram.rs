@@ -187,7 +187,8 @@ pub(super) fn dependents(placement: &Placement, domain: DomainId) -> Members {
         .collect()
 }
 
-/// Returns the domains at the ends of the links that depend on a domain.
+/// Returns the failure domains, such as sites, at both ends of each network link that depends on
+/// `domain`.
 pub(super) fn linked_by(placement: &Placement, domain: DomainId) -> Domains {
     let mut ends = Domains::EMPTY;
     for link in placement.links() {

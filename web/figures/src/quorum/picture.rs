@@ -173,8 +173,9 @@ pub(super) fn member_name(world: &World, id: MemberId) -> AttrValue {
     member.map_or_else(AttrValue::default, |member| member.name.to_string().into())
 }
 
-/// Returns the selectors of the places that a message passes: its sender, the VPN if it leaves its
-/// site, and its receiver. A straight line would lead through other members, as if they relayed it.
+/// Returns the CSS selectors of the elements that an animated message passes: its sender, the VPN
+/// if it leaves its site, and its receiver. A straight line would lead through other members, as if
+/// they relayed it.
 pub(super) fn route(world: &World, from: MemberId, to: MemberId) -> Vec<String> {
     let member = |id| format!("[data-member={}] .vote", member_name(world, id));
     let vpn = (Side::of(from) != Side::of(to)).then(|| "[data-domain=vpn]".to_owned());

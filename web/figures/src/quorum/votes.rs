@@ -14,7 +14,8 @@ pub(super) struct VoteBarProps {
     pub(super) lang: Lang,
     /// The vote counts.
     pub(super) votes: VoteCount,
-    /// Replaces the default label, if the counts are not the current ones.
+    /// A label to show instead of the default one, for counts that are hypothetical, such as the
+    /// votes that would be left after a site fails.
     #[prop_or_default]
     pub(super) label: Option<String>,
 }

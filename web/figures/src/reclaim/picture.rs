@@ -174,7 +174,8 @@ fn label(world: &World, action: UserAction) -> Label {
     }
 }
 
-/// Returns the file of orders that the figure draws on a PV. It is empty if the PV has no data.
+/// Returns the sample file that the figure draws on a PV to represent its data. The file is empty
+/// if the PV has no data.
 pub(crate) fn orders(world: &World, volume: VolumeId) -> Orders {
     if world.contents(volume).is_empty() {
         Orders::default()
@@ -183,9 +184,8 @@ pub(crate) fn orders(world: &World, volume: VolumeId) -> Orders {
     }
 }
 
-/// Returns the animation cues for a click that changed the data's location from `before` to
-/// `after`. A token for the PVC's deletion travels to the PV, and either destroys the PV or bounces
-/// off it.
+/// Returns the animations for a click that changed the data's location from `before` to `after`. An
+/// icon for the PVC's deletion travels to the PV, and either destroys the PV or bounces off it.
 pub(super) fn cues(before: DataLocation, after: DataLocation) -> Vec<Cue> {
     const TRIP: u32 = 600;
     const DISK: &str = "[data-volume=pv-1] .file-disk";

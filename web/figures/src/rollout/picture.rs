@@ -63,7 +63,7 @@ fn attachment(frame: &Frame, target: Target, lang: Lang) -> Html {
     line.render(target.name(), lang)
 }
 
-/// Returns the cues for what has happened since the previous frame, and for the pods' writes.
+/// Returns the animations for what has happened since the previous frame, and for the pods' writes.
 pub(super) fn cues(state: &Rollout, clock: &Clock) -> Vec<Cue> {
     let frame = state.frame();
     let previous = &state.run.frames()[state.choices.frame.saturating_sub(1)];
@@ -84,9 +84,9 @@ fn writers(frame: &Frame) -> impl Iterator<Item = &PodView> {
     pods.filter(|pod| pod.status == PodStatus::Running || frame.health == Health::TwoWriters)
 }
 
-/// Returns the file of orders on the volume, at the clock's position. Each pod that can write
-/// appends one line per `BEAT` of playback. Two pods share one filesystem here, so their lines
-/// alternate, but stay intact.
+/// Returns the file that the pods have written to the volume, up to the clock's position. Each pod
+/// that can write appends one line per [`BEAT`](crate::figure::clock::BEAT) of playback. Two pods
+/// share one filesystem here, so their lines alternate, but stay intact.
 pub(crate) fn orders(run: &Run, clock: &Clock, has_own_names: bool) -> Orders {
     let mut orders = Orders::default();
     // The file has three lines from before the update, wherever the clock stands.

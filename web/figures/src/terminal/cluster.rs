@@ -1,4 +1,5 @@
-//! The terminals of the figures that can be shown as a simulated cluster.
+//! Builds the [`Terminal`] (manifests and command output) of each figure whose state can be shown
+//! as a simulated cluster.
 
 use super::sandbox_quorum::etcd;
 use super::{Caveat, Dump, Terminal, get_nodes};
@@ -19,7 +20,8 @@ use tsunagu_model::{Model, Step};
 use tsunagu_printer::Resource::{Attachments, Claims, Nodes, Pods, Volumes};
 use tsunagu_printer::{Printer, Resource, manifest};
 
-/// The [`Observe`](super::Observe) function of [`CHAPTER`](crate::CHAPTER).
+/// Returns the terminal for a figure of the bundle [`CHAPTER`](crate::CHAPTER), given its slug and
+/// a permalink body. See [`Observe`](super::Observe).
 ///
 /// # Errors
 /// If the body is not a state of the figure.
@@ -110,7 +112,8 @@ fn csi_calls(cluster: &volumes::Cluster) -> Vec<String> {
     calls
 }
 
-/// The [`Observe`](super::Observe) function of [`OUTAGE`](crate::OUTAGE).
+/// Returns the terminal for a figure of the bundle [`OUTAGE`](crate::OUTAGE), given its slug and a
+/// permalink body. See [`Observe`](super::Observe).
 ///
 /// # Errors
 /// If the body is not a state of the figure.
@@ -130,7 +133,8 @@ pub fn outage(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
     )))
 }
 
-/// The [`Observe`](super::Observe) function of [`CLUSTER`](crate::CLUSTER).
+/// Returns the terminal for a figure of the bundle [`CLUSTER`](crate::CLUSTER), given its slug and
+/// a permalink body. See [`Observe`](super::Observe).
 ///
 /// # Errors
 /// If the body is not a state of the figure.

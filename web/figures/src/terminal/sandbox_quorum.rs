@@ -1,4 +1,5 @@
-//! The terminals of the figures that run the `sandbox` or the `quorum` simulator.
+//! Builds the [`Terminal`] (manifests and command output) of each figure that runs the `sandbox` or
+//! the `quorum` simulator.
 
 use super::{Caveat, Terminal, get_nodes};
 use crate::late_binding::host_mount::UNMOUNT;
@@ -15,7 +16,8 @@ use tsunagu_printer::{etcd as etcdctl, table};
 
 const API_VERSION: &str = "extensions.agents.x-k8s.io/v1alpha1";
 
-/// The [`Observe`](super::Observe) function of [`SANDBOX_QUORUM`](crate::SANDBOX_QUORUM).
+/// Returns the terminal for a figure of the bundle [`SANDBOX_QUORUM`](crate::SANDBOX_QUORUM), given
+/// its slug and a permalink body. See [`Observe`](super::Observe).
 ///
 /// # Errors
 /// If the body is not a state of the figure.

@@ -188,7 +188,8 @@ pub fn termination_path(path: TerminationPath, lang: Lang) -> &'static str {
     name.text(lang)
 }
 
-/// Summarizes whether a finalizer helps on a termination path.
+/// Returns the table cell that says what a finalizer achieves when a pod is terminated, such as
+/// "keeps the pod running".
 #[must_use]
 pub fn finalizer_effect(effect: FinalizerEffect, lang: Lang) -> &'static str {
     let label = match effect {

@@ -120,7 +120,8 @@ pub fn stage(stage: Stage, lang: Lang) -> &'static str {
     name.text(lang)
 }
 
-/// Describes a frame in one short sentence, usually based on its last significant event.
+/// Describes what happened in the stage of `frame` in one short sentence, which is usually based on
+/// the stage's last significant event.
 #[must_use]
 pub fn narration(run: &GuideRun, frame: &Frame, lang: Lang) -> String {
     let is_wipe = |event: &Event| matches!(event, Event::VolumeWiped { .. });

@@ -1,4 +1,5 @@
-//! Who is affected by an outage, in one sentence for the runbook table.
+//! One sentence on who is affected by an outage, for the article's table of failures and their
+//! recovery steps.
 
 use super::messages::Summary;
 use super::{join_names, workload_name};

@@ -30,7 +30,7 @@ texts! {
 }
 
 texts! {
-    /// The labels of the runbook table.
+    /// The labels of the article's table of failures and their recovery steps.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Failure: "障害箇所", "Failure";

@@ -33,8 +33,8 @@ texts! {
 }
 
 texts! {
-    /// An idea that the figure is meant to show. Its text is the hint for the failure that shows
-    /// it.
+    /// An idea that the `quorum` figure is meant to show. Its text is the hint that suggests which
+    /// failure domain to switch off.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Discovery {
         TwoSites:

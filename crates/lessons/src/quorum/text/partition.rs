@@ -139,10 +139,11 @@ texts! {
     }
 }
 
-/// A step of a write or a failover.
+/// The text of one item in the figure's list of the steps of a write or a failover.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The typical time.
+    /// The duration of a step of a write, or the typical time from the VPN cut to a stage of a
+    /// failover.
     pub time: String,
     /// The range of the time, if it varies.
     pub range: Option<String>,

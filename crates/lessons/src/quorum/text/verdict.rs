@@ -89,9 +89,13 @@ fn failure_margin(votes: VoteCount) -> (StatusText, usize) {
     (message, spare)
 }
 
-/// Like [`verdict`], after the failures of `before` were replayed on another placement. The reason
-/// mentions the replay. It compares the two placements if their results differ, unless the new one
-/// lacks a domain that had failed.
+/// Like [`verdict`], for when the reader has switched placements. `before` is the previous
+/// placement and its cluster, and `now` is the new cluster, to which the same failures have been
+/// applied.
+///
+/// The verdict's reason says that the failures were replayed. If the new placement lacks a domain
+/// that had failed, it names that domain. Otherwise, it compares the two placements if only one of
+/// them accepts writes.
 #[must_use]
 pub fn verdict_after_change(before: (Preset, &World), now: &World, lang: Lang) -> Verdict {
     let (preset, before) = before;

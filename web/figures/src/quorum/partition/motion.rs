@@ -11,7 +11,8 @@ const LOCAL_HOP: u32 = 240;
 /// How much slower than in the simulator a message crosses the VPN.
 const SLOWDOWN: u32 = 30;
 
-/// Returns the cues for the last click, or for the playback of a failover.
+/// Returns the animations of the messages between members, for the last click or for the playback
+/// of a failover.
 pub(super) fn cues(state: &Partition, playback: Option<&Clock>) -> Vec<Cue> {
     let mut script = Script {
         state,

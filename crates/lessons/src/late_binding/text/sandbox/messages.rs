@@ -3,7 +3,7 @@
 use tsunagu_i18n::texts;
 
 texts! {
-    /// The message for each rejection.
+    /// The message for each reason that the `sandbox` simulator can reject a command.
     pub(crate) enum RejectionText {
         ClaimDeleted: "SandboxClaim {claim} はもう存在しない。", "SandboxClaim {claim} no longer exists.";
         ClaimNotFound: "その SandboxClaim は存在しない。", "The SandboxClaim does not exist.";
@@ -102,7 +102,7 @@ texts! {
 }
 
 texts! {
-    /// The rationale for each rule.
+    /// The rationale for each rule of the `sandbox` simulator.
     pub(crate) enum Reason {
         UnknownClaim:
             "削除した SandboxClaim は戻らない。同じ名前で作成しても別の SandboxClaim になる。",
@@ -228,7 +228,7 @@ texts! {
 }
 
 texts! {
-    /// The effect of a finalizer on a termination path.
+    /// What a finalizer achieves when a pod is terminated, such as "keeps the pod running".
     pub(crate) enum FinalizerEffectText {
         KeepsRunning: "有効。Pod は動き続ける", "keeps the pod running";
         KeepsObject: "オブジェクトが残るだけ", "keeps only the object";
@@ -238,7 +238,7 @@ texts! {
 }
 
 texts! {
-    /// The phases between creating a claim and using its volume.
+    /// The names of the phases between creating a SandboxClaim and using the user's volume.
     pub(crate) enum PhaseName {
         Schedule: "スケジューリング", "scheduling";
         Provision: "プロビジョニング", "provisioning the PV";
@@ -254,7 +254,7 @@ texts! {
 }
 
 texts! {
-    /// The source of a latency value.
+    /// The labels that mark a latency as a published value or an estimate.
     pub(crate) enum BasisText {
         Published: "公表値", "published";
         Estimate: "推定", "estimate";
