@@ -141,7 +141,8 @@ impl Cluster {
         self.store.check_policies(new, Some(old))
     }
 
-    /// Those for a pod come from [`forward`].
+    /// Returns the model's commands for an update of an object. [`forward`] handles updates of
+    /// pods.
     fn commands_for_update(&self, old: &Object, new: &Object) -> Result<Vec<Command>> {
         Ok(match self.model.live_id(old) {
             Some(ModelId::Claim(id)) => {
