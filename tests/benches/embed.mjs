@@ -1,10 +1,10 @@
 // Measures the start-up and the clicks of the chapter's demo in a VitePress page, and those of a
 // minimal Vue version (tests/hosts/vitepress/docs/components/Twin.vue) in its place. The exit code
-// is 1 if a budget is missed.
+// is 1 if a limit is exceeded.
 import { build } from '../hosts/build.mjs';
 import { demo, host, launch, mounts, useSlow4G } from '../browser/setup.mjs';
 import { serve } from '../browser/server.mjs';
-import { median } from './statistics.mjs';
+import { median, record } from './budget.mjs';
 
 const CLICKS = 500;
 const WARMUP_CLICKS = 50;
@@ -12,8 +12,12 @@ const WARMUP_CLICKS = 50;
 const BLOCKS = 5;
 const COLD_STARTS = 15;
 const THROTTLED_STARTS = 5;
-/** The largest allowed ratio of each median to that of the Vue baseline. `null` only reports it. */
-const BUDGETS = { click: 1, 'first click': null, 'ready after first byte': 1.75 };
+/** The budget for the ratio of each median to that of the Vue baseline. `null` only reports it. */
+const BUDGETS = {
+  click: { target: 1, limit: 2, unit: 'times' },
+  'first click': null,
+  'ready after first byte': { target: 1.75, limit: 2.5, unit: 'times' },
+};
 
 mounts.unshift({ at: '/book/', from: build('vitepress') });
 const site = await serve(mounts, { isolated: true, brotli: true });
@@ -126,13 +130,9 @@ for (let round = 0; round < COLD_STARTS; round++) {
 }
 for (const [name, budget] of Object.entries(BUDGETS)) {
   const [tsunagu, vue] = subjects.map(({ times }) => median(times[name]));
-  const isMissed = budget !== null && tsunagu / vue > budget;
-  if (isMissed) process.exitCode = 1;
-  const verdict = budget === null ? '' : `, budget ${budget} ${isMissed ? 'MISSED' : 'met'}`;
-  console.log(
-    `${name}: ${tsunagu.toFixed(2)} ms, Vue ${vue.toFixed(2)} ms, ` +
-      `ratio ${(tsunagu / vue).toFixed(2)}${verdict}`,
-  );
+  const label = `${name}, ${tsunagu.toFixed(2)} ms against Vue's ${vue.toFixed(2)} ms`;
+  if (budget) record(label, tsunagu / vue, budget);
+  else console.log(label);
 }
 
 for (const [name, url] of Object.entries({

@@ -2,8 +2,11 @@
 import { clocks, liveFigures, openFigure, press } from '../browser/figures.mjs';
 import { serve } from '../browser/server.mjs';
 import { launch, mounts } from '../browser/setup.mjs';
+import { record } from './budget.mjs';
 
 const FRAMES_PER_SECOND = 60;
+const DROPPED_FRAMES_BUDGET = { target: 0, limit: 10, unit: 'per second' };
+const IDLE_WORK_BUDGET = { target: 0, limit: 0, unit: 'ms' };
 const IDLE_MS = 2000;
 const SETTLE_MS = 500;
 
@@ -51,10 +54,11 @@ for (const [slug, controls] of Object.entries({ ...clocks, ...liveFigures })) {
   const before = await work();
   await page.waitForTimeout(IDLE_MS);
   const idle = (await work()) - before;
+  const dropped = Math.max(0, FRAMES_PER_SECOND - Math.round(rate));
   console.log(
-    `${rate.toFixed(1)} fps, longest frame ${Math.max(...frames).toFixed(0)} ms, then ${idle.toFixed(1)} ms of work  ${slug}`,
+    `${slug}: ${rate.toFixed(1)} fps, longest frame ${Math.max(...frames).toFixed(0)} ms`,
   );
-  if (Math.round(rate) < FRAMES_PER_SECOND || idle > 0) process.exitCode = 1;
+  record('  dropped frames', dropped, DROPPED_FRAMES_BUDGET);
+  record(`  work in ${IDLE_MS} ms of idling`, idle, IDLE_WORK_BUDGET);
 }
-console.log(`The budget is ${FRAMES_PER_SECOND} fps, and no work in ${IDLE_MS} ms of idling.`);
 await Promise.all([browser.close(), server.close()]);

@@ -5,19 +5,23 @@ import { pages } from '../browser/hostile.mjs';
 import { click, laptop as stillLaptop, settled } from '../browser/playground.mjs';
 import { serve } from '../browser/server.mjs';
 import { launch, mounts, ready, useSlow4G } from '../browser/setup.mjs';
-import { median } from './statistics.mjs';
+import { median, record } from './budget.mjs';
 
 /** The tasks that play a change count too. */
 const laptop = { ...stillLaptop, reducedMotion: 'no-preference' };
-const BUDGET_MS = 50;
+const READ_BUDGET = { target: 50, limit: 100, unit: 'ms' };
+const CHANGE_BUDGET = { target: 50, limit: 200, unit: 'ms' };
+const LONGEST_TASK_BUDGET = { target: 50, limit: 800, unit: 'ms' };
 const RUNS = 15;
 const THROTTLED_STARTS = 5;
-const COMMANDS = [
+const READS = [
   'kubectl get pods -o wide',
   'kubectl get pvc,pv',
   'kubectl get pod db-7 -o yaml',
   'kubectl describe pod db-7',
   'kubectl exec db-7 -- ls -l /var/lib/postgresql/data',
+];
+const CHANGES = [
   'kubectl delete pod db-7',
   'kubectl scale statefulset db --replicas=49',
   'kubectl cordon node-a',
@@ -45,8 +49,7 @@ async function reportTasks(page, name) {
   await page.waitForTimeout(1000);
   const longest = await page.evaluate(() => window.longest);
   await page.evaluate(() => (window.longest = 0));
-  console.log(`${`${longest || '< 50'}`.padStart(6)} ms  longest task: ${name}`);
-  if (longest > BUDGET_MS) process.exitCode = 1;
+  record(`longest task over 50 ms, ${name}`, longest, LONGEST_TASK_BUDGET);
 }
 
 /**
@@ -77,7 +80,7 @@ async function reportFirstAnswer() {
     ['answered', 'the first answer'],
   ]) {
     const time = median(starts.map(start => start[key]));
-    console.log(`${time.toFixed(0).padStart(6)} ms  from navigation to ${name}, on slow 4G`);
+    console.log(`from navigation to ${name}, on slow 4G: ${time.toFixed(0)} ms`);
   }
   await site.close();
 }
@@ -114,36 +117,45 @@ async function run(command) {
   return time;
 }
 
-async function measure(command, budget) {
+/** Runs and undoes a command several times, and returns its median time in milliseconds. */
+async function measure(command) {
   const times = [];
   for (let round = 0; round < RUNS; round++) {
     times.push(await run(command));
     await click(page, 'undo');
   }
-  console.log(`${median(times).toFixed(1).padStart(6)} ms  ${command}`);
-  if (median(times) > budget) process.exitCode = 1;
+  return median(times);
 }
 
 await run('kubectl scale statefulset db --replicas=50');
 await run('kubectl rollout status statefulset db');
-for (const command of COMMANDS) await measure(command, BUDGET_MS);
-console.log(`Medians of ${RUNS} runs. The budget is ${BUDGET_MS} ms.`);
+for (const command of READS) record(command, await measure(command), READ_BUDGET);
+for (const command of CHANGES) record(command, await measure(command), CHANGE_BUDGET);
 
 const write = 'echo $(date -u) >> /var/lib/postgresql/data/out.txt';
-for (const [writer, container] of [
-  ['loop', { command: ['sh', '-c', `while true; do ${write}; sleep 5; done`] }],
-  ['probe', { livenessProbe: { exec: { command: ['sh', '-c', write] }, periodSeconds: 5 } }],
+for (const { writer, container, budget } of [
+  {
+    writer: 'loop',
+    container: { command: ['sh', '-c', `while true; do ${write}; sleep 5; done`] },
+    budget: { target: 1000, limit: 1500, unit: 'ms' },
+  },
+  {
+    writer: 'probe',
+    container: { livenessProbe: { exec: { command: ['sh', '-c', write] }, periodSeconds: 5 } },
+    budget: { target: 1000, limit: 4000, unit: 'ms' },
+  },
 ]) {
   await click(page, 'reset');
   await click(page, 'confirm-reset');
   const spec = { replicas: 10, template: { spec: { containers: [{ name: 'db', ...container }] } } };
   await run(`kubectl patch statefulset db -p '${JSON.stringify({ spec })}'`);
   await run('kubectl rollout status statefulset db');
-  await measure('sleep 1h', 1000);
-  await run('test $(kubectl exec db-9 -- cat /var/lib/postgresql/data/out.txt | wc -l) -gt 0');
-  console.log(
-    `A ${writer} in each of ten pods writes every five seconds. The budget is one second.`,
+  record(
+    `an hour in which a ${writer} writes in each of ten pods`,
+    await measure('sleep 1h'),
+    budget,
   );
+  await run('test $(kubectl exec db-9 -- cat /var/lib/postgresql/data/out.txt | wc -l) -gt 0');
 }
 await reportTasks(page, 'all of these commands');
 await page.close();

@@ -115,7 +115,7 @@ fn the_cli_depends_on_no_lesson_and_nothing_under_web() {
 
 #[test]
 fn only_why_needs_the_catalog_to_simulate_input() {
-    assert_only_compiles(INPUT, true, &[MODEL, INPUT]);
+    assert_only_compiles(INPUT, true, &[MODEL, INPUT, &["dev/bench"]]);
     let commands = ["diagnosis/check", "diagnosis/what-if"];
     assert_only_compiles(&commands, false, &[MODEL, INPUT, &["diagnosis/effects"]]);
 }

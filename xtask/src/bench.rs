@@ -3,7 +3,8 @@
 use crate::process::run;
 use crate::tools::{PLAYWRIGHT, Requirement};
 use crate::web::{Profile, build_embed, build_site};
-use anyhow::{Result, bail, ensure};
+use anyhow::{Result, bail};
+use std::process::ExitCode;
 
 struct Benchmark {
     name: &'static str,
@@ -78,22 +79,22 @@ const BENCHMARKS: [Benchmark; 11] = [
     },
 ];
 
-/// Runs the named benchmarks, or all of them.
+/// Runs the named benchmarks, or all of them. A benchmark fails if it cannot run or if it exceeds a
+/// limit, and that does not stop the others. The last line of output is `N passed, M failed`.
 ///
 /// # Errors
-/// Fails if a name is unknown, or if a benchmark fails or exceeds its budget. A failure does not
-/// stop the remaining benchmarks.
-pub(crate) fn run_all(names: &[&str]) -> Result<()> {
+/// If a name is unknown.
+pub(crate) fn run_all(names: &[&str]) -> Result<ExitCode> {
     if matches!(names, ["--help" | "-h"]) {
         println!("{}", help());
-        return Ok(());
+        return Ok(ExitCode::SUCCESS);
     }
     let is_known = |name: &str| BENCHMARKS.iter().any(|known| known.name == name);
     if let Some(name) = names.iter().find(|name| !is_known(name)) {
         bail!("unknown benchmark `{name}`\n\n{}", help());
     }
 
-    let mut failed = Vec::new();
+    let (mut passed, mut failed) = (0, Vec::new());
     for Benchmark {
         name,
         description,
@@ -102,18 +103,22 @@ pub(crate) fn run_all(names: &[&str]) -> Result<()> {
     {
         if names.is_empty() || names.contains(&name) {
             println!("\n== {name}: {description}");
-            if let Err(error) = run() {
-                eprintln!("{name}: {error:#}");
-                failed.push(name);
+            match run() {
+                Ok(()) => passed += 1,
+                Err(error) => {
+                    eprintln!("{name}: {error:#}");
+                    failed.push(name);
+                }
             }
         }
     }
-    ensure!(
-        failed.is_empty(),
-        "failed or missed a budget: {}",
-        failed.join(", ")
-    );
-    Ok(())
+
+    println!();
+    if !failed.is_empty() {
+        println!("Failed: {}", failed.join(", "));
+    }
+    println!("{passed} passed, {} failed", failed.len());
+    Ok(ExitCode::from(u8::from(!failed.is_empty())))
 }
 
 /// Runs a benchmark of the CLI or its libraries. All of these packages are always selected, so that

@@ -54,7 +54,7 @@ fn main() -> Result<ExitCode> {
         ["lint", ref args @ ..] => return checks::LINT.run(args),
         ["story", ref args @ ..] => return story(args),
         ["cluster", ref args @ ..] => cluster(args)?,
-        ["bench", ref names @ ..] => bench::run_all(names)?,
+        ["bench", ref names @ ..] => return bench::run_all(names),
         [] | ["help" | "--help" | "-h"] | [_, "--help" | "-h"] => println!("{HELP}"),
         _ => bail!(
             "unknown command or option in `{}`\n\n{HELP}",

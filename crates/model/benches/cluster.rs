@@ -7,7 +7,7 @@
 #![allow(clippy::unwrap_used, reason = "a benchmark panics if its setup fails")]
 
 use std::process::ExitCode;
-use std::time::Instant;
+use tsunagu_bench::{Budget, Report, best_time};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     ClaimSpec, Command, CsiDriver, InitialState, NodeSpec, PodSpec, Quantity, StorageClass,
@@ -22,32 +22,18 @@ const STATEFUL_SETS: u32 = 20;
 const DEPLOYMENTS: u32 = 20;
 /// The simulation advances in steps of 15 minutes.
 const STEPS_PER_HOUR: u32 = 4;
-/// The time budget, in seconds.
-const BUDGET_SECS: f64 = 1.0;
+const BUDGET: Budget = Budget::seconds(1.0, 0.8);
 
 fn main() -> ExitCode {
-    let mut times = Vec::new();
-    for _ in 0..5 {
-        let started = Instant::now();
-        let (world, events) = simulate_day();
-        let secs = started.elapsed().as_secs_f64();
-        times.push(secs);
-        let ready = world.pods().filter(|(_, pod)| pod.ready).count();
-        println!("{secs:.3} s: {events} events, {ready} pods ready");
-        assert_eq!(world.now(), Millis::hours(24));
-        assert_eq!(world.violated_invariant(), None);
-    }
+    let (seconds, (world, events)) = best_time(simulate_day);
+    assert_eq!(world.now(), Millis::hours(24));
+    assert_eq!(world.violated_invariant(), None);
 
-    times.sort_by(f64::total_cmp);
-    let median = times[times.len() / 2];
-    let verdict = if median <= BUDGET_SECS {
-        "met"
-    } else {
-        "MISSED"
-    };
-    println!("one day with 1,000 pods on {NODES} nodes: median {median:.3} s");
-    println!("budget of {BUDGET_SECS} s: {verdict}");
-    ExitCode::from(u8::from(median > BUDGET_SECS))
+    let ready = world.pods().filter(|(_, pod)| pod.ready).count();
+    let name = format!("one day on {NODES} nodes, with {events} events and {ready} pods ready");
+    let mut report = Report::default();
+    report.record(&name, seconds, BUDGET);
+    report.exit_code()
 }
 
 /// Returns the state after one day, and the number of events emitted.

@@ -2,12 +2,18 @@
 //! `cargo bench -p tsunagu-model --bench quorum`.
 
 use std::hint::black_box;
-use std::time::{Duration, Instant};
+use std::process::ExitCode;
+use tsunagu_bench::{Budget, Report, best_time};
 use tsunagu_model::quorum::{
     Dependencies, Domain, DomainId, DomainKind, Domains, Link, LinkEnds, Member, Numbered,
     Placement,
 };
 use tsunagu_model::time::Millis;
+
+/// The `quorum` figures search after a click, so the target is one frame.
+const BUDGET: Budget = Budget::seconds(0.016, 0.003);
+/// The largest number of failure domains in a cut.
+const MAX_CUT_SIZE: usize = 3;
 
 // The index of the first failure domain of each kind. The three sites come first.
 const FIRST_HOST: usize = 3;
@@ -62,16 +68,13 @@ fn large_placement() -> Placement {
     Placement::new(domains, (0..7).map(voter).collect(), links).expect("the placement is valid")
 }
 
-fn main() {
+fn main() -> ExitCode {
     let placement = large_placement();
-    for size in 1..=3 {
-        let mut best = Duration::MAX;
-        for _ in 0..50 {
-            let start = Instant::now();
-            black_box(black_box(&placement).minimal_cuts(Domains::EMPTY, size));
-            best = best.min(start.elapsed());
-        }
-        let cuts = placement.minimal_cuts(Domains::EMPTY, size).len();
-        println!("{DOMAINS} domains, 7 voters, up to size {size}: {cuts} minimal cuts in {best:?}");
-    }
+    let (seconds, cuts) =
+        best_time(|| black_box(&placement).minimal_cuts(Domains::EMPTY, MAX_CUT_SIZE));
+
+    let name = format!("{} minimal cuts among {DOMAINS} domains", cuts.len());
+    let mut report = Report::default();
+    report.record(&name, seconds, BUDGET);
+    report.exit_code()
 }

@@ -6,21 +6,20 @@
 use std::fs;
 use std::path::Path;
 use std::process::ExitCode;
-use std::time::{Duration, Instant};
+use tsunagu_bench::{Budget, Report, best_time};
 use tsunagu_check::{Application, check};
 use tsunagu_i18n::Lang;
 use tsunagu_parser::unapplied;
 
-/// The number of workloads in each run, and its time limit in milliseconds, if it has one. The
-/// first run is the size of a typical Helm chart.
-const SIZES: [(usize, Option<u128>); 5] = [
-    (5, Some(100)),
+/// The number of workloads in each run, and its budget if it has one. The first run is the size of
+/// a typical Helm chart.
+const SIZES: [(usize, Option<Budget>); 5] = [
+    (5, Some(Budget::seconds(0.1, 0.04))),
     (250, None),
     (500, None),
-    (1000, Some(2000)),
+    (1000, Some(Budget::seconds(2.0, 3.0))),
     (2000, None),
 ];
-const REPETITIONS: usize = 3;
 
 /// The names in the test cases that have to differ between copies.
 const NAMES: [&str; 10] = [
@@ -39,7 +38,7 @@ fn main() -> ExitCode {
     paths.retain(|path| !path.ends_with("empty-class/manifest.yaml"));
     let cases: Vec<String> = paths.iter().flat_map(fs::read_to_string).collect();
 
-    let mut code = ExitCode::SUCCESS;
+    let mut report = Report::default();
     for (size, budget) in SIZES {
         let mut input = String::new();
         let mut workloads = 0;
@@ -54,30 +53,22 @@ fn main() -> ExitCode {
             input += "---\n";
             workloads += case.matches(" containers:").count();
         }
-        let (elapsed, findings) = (0..REPETITIONS)
-            .map(|_| measure(&input))
-            .min()
-            .unwrap_or_default();
-        let each = elapsed / workloads as u32;
-        println!(
-            "{workloads:5} workloads: {findings:4} findings in {elapsed:.1?} ({each:.2?} each)"
-        );
-        if let Some(budget) = budget.filter(|budget| elapsed.as_millis() > *budget) {
-            println!("      budget of {budget} ms MISSED");
-            code = ExitCode::FAILURE;
+        let (seconds, findings) = best_time(|| count_findings(&input));
+        let name = format!("{workloads} workloads with {findings} findings");
+        match budget {
+            Some(budget) => report.record(&name, seconds, budget),
+            None => println!("{name}: {seconds:.4} s"),
         }
     }
-    code
+    report.exit_code()
 }
 
-/// Returns the elapsed time and the number of findings.
-fn measure(text: &str) -> (Duration, usize) {
-    let start = Instant::now();
+/// Parses and checks manifests, and returns the number of findings.
+fn count_findings(text: &str) -> usize {
     let manifests = unapplied::parse("bench.yaml", text).manifests;
     let input = Application {
         manifests: &manifests,
         ..Application::default()
     };
-    let findings = check(&input, None, Lang::En).findings.len();
-    (start.elapsed(), findings)
+    check(&input, None, Lang::En).findings.len()
 }

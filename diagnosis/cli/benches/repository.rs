@@ -3,13 +3,13 @@
 
 use anyhow::{Result, ensure};
 use std::fs;
-use std::process::Command;
-use std::time::{Duration, Instant};
+use std::process::{Command, ExitCode};
+use tsunagu_bench::{Budget, Report, best_time};
 
 const FOLDERS: usize = 1000;
-const BUDGET: Duration = Duration::from_secs(2);
+const BUDGET: Budget = Budget::seconds(2.0, 2.0);
 
-fn main() -> Result<()> {
+fn main() -> Result<ExitCode> {
     let root = tempfile::tempdir()?;
     let settings = String::from_iter((0..40).map(|key| format!("  key{key}: value\n")));
     let config =
@@ -27,17 +27,13 @@ fn main() -> Result<()> {
             fs::write(folder.join(format!("{number}.yaml")), text)?;
         }
     }
-    let mut best = Duration::MAX;
-    for _ in 0..3 {
-        let start = Instant::now();
-        let output = Command::new(env!("CARGO_BIN_EXE_tsunagu"))
-            .args(["check", "--lang=en"])
-            .arg(root.path())
-            .output()?;
-        best = best.min(start.elapsed());
-        ensure!(String::from_utf8(output.stdout)?.contains("500 findings. Checked 1000 of 1000"));
-    }
-    println!("{} files: {best:.2?} (budget {BUDGET:?})", 5 * FOLDERS);
-    ensure!(best < BUDGET, "the budget was missed");
-    Ok(())
+
+    let mut command = Command::new(env!("CARGO_BIN_EXE_tsunagu"));
+    command.args(["check", "--lang=en"]).arg(root.path());
+    let (seconds, output) = best_time(|| command.output());
+    ensure!(String::from_utf8(output?.stdout)?.contains("500 findings. Checked 1000 of 1000"));
+
+    let mut report = Report::default();
+    report.record(&format!("{} files", 5 * FOLDERS), seconds, BUDGET);
+    Ok(report.exit_code())
 }

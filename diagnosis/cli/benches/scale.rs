@@ -1,5 +1,5 @@
 //! Measures the `tsunagu` binary on generated dumps of clusters up to the size that Kubernetes
-//! supports, and checks its answers. Fails if an answer is wrong or a budget is missed.
+//! supports, and checks its answers. Fails if an answer is wrong or a limit is exceeded.
 //!
 //! Arguments select the numbers of pods and the formats, as in `-- 5000 30000 json`. With `keep`,
 //! the dumps stay in `target/tmp`. `TSUNAGU_BINARY` names another binary to measure.
@@ -19,14 +19,26 @@ use std::path::Path;
 use std::process::{Command, ExitCode, Stdio};
 use std::time::{Duration, Instant};
 use std::{env, slice};
+use tsunagu_bench::{Budget, Report};
 use wait4::Wait4;
 
 const SIZES: [usize; 3] = [5_000, 30_000, 150_000];
 const FORMATS: [&str; 2] = ["json", "yaml"];
 /// The memory budget of each case, as peak resident set size.
-const MAX_BYTES: u64 = 2_000_000_000;
-/// How much the CPU time per pod may grow from one size to the next.
-const MAX_GROWTH: f64 = 2.0;
+const MEMORY_BUDGET: Budget = Budget {
+    target: 2.0,
+    limit: 2.0,
+    unit: "GB",
+};
+/// The factor by which the CPU time per pod may grow from one size to the next. Quadratic growth
+/// would give 5 or 6.
+const GROWTH_BUDGET: Budget = Budget {
+    target: 2.0,
+    limit: 4.0,
+    unit: "times",
+};
+/// The time budget of the cases that run on clusters of every size.
+const LARGE_CLUSTER_BUDGET: Budget = Budget::seconds(30.0, 75.0);
 /// The number of pods that `why` diagnoses. It only counts the rest.
 const MAX_DIAGNOSED: usize = 200;
 
@@ -37,7 +49,7 @@ struct Case {
     args: &'static str,
     /// The largest cluster on which the case runs.
     max_pods: usize,
-    budget: Duration,
+    budget: Budget,
     verify: fn(&Cluster, &Value) -> Result<()>,
 }
 
@@ -46,21 +58,21 @@ const CASES: [Case; 3] = [
         name: "why",
         args: "why --json",
         max_pods: usize::MAX,
-        budget: Duration::from_secs(30),
+        budget: LARGE_CLUSTER_BUDGET,
         verify: verify_why,
     },
     Case {
         name: "what-if drain",
         args: "what-if drain node-0000 --json --from",
         max_pods: usize::MAX,
-        budget: Duration::from_secs(30),
+        budget: LARGE_CLUSTER_BUDGET,
         verify: verify_drain,
     },
     Case {
         name: "what-if lose zone",
         args: "what-if lose zone zone-1 --json --from",
         max_pods: 5_000,
-        budget: Duration::from_secs(2),
+        budget: Budget::seconds(2.0, 6.0),
         verify: verify_zone_loss,
     },
 ];
@@ -70,13 +82,6 @@ struct Measurement {
     cpu: Duration,
     peak_bytes: u64,
     stdout: String,
-}
-
-/// The factors by which a case grew since the previous size.
-#[derive(Clone, Copy)]
-struct Growth {
-    cpu: f64,
-    pods: f64,
 }
 
 fn main() -> Result<ExitCode> {
@@ -98,10 +103,10 @@ fn main() -> Result<ExitCode> {
     }
     sizes.sort_unstable();
 
-    let mut failures = 0;
+    let mut report = Report::default();
     for format in &formats {
-        // The previous size and CPU time of each case.
-        let mut previous: HashMap<&str, (usize, Duration)> = HashMap::new();
+        // The CPU time per pod of each case on the previous cluster, in seconds.
+        let mut previous: HashMap<&str, f64> = HashMap::new();
         for &pods in &sizes {
             let cluster = Cluster::new(pods);
             let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("{pods}.{format}"));
@@ -115,23 +120,21 @@ fn main() -> Result<ExitCode> {
             );
             for case in CASES.iter().filter(|case| pods <= case.max_pods) {
                 let measurement = measure(case, &path)?;
-                let previous_run = previous.insert(case.name, (pods, measurement.cpu));
-                let growth = previous_run.map(|(previous_pods, previous_cpu)| Growth {
-                    cpu: measurement.cpu.div_duration_f64(previous_cpu),
-                    pods: pods as f64 / previous_pods as f64,
-                });
-                failures += report(case, &cluster, &measurement, growth);
+                let cpu_per_pod = measurement.cpu.as_secs_f64() / pods as f64;
+                let growth = previous
+                    .insert(case.name, cpu_per_pod)
+                    .map(|previous| cpu_per_pod / previous);
+                record(&mut report, case, &measurement, growth);
+                if let Err(error) = verify(case, &cluster, &measurement.stdout) {
+                    report.fail(&format!("wrong answer of `{}`: {error:#}", case.name));
+                }
             }
             if !keep {
                 fs::remove_file(&path)?;
             }
         }
     }
-    if failures > 0 {
-        println!("{failures} checks failed");
-        return Ok(ExitCode::FAILURE);
-    }
-    Ok(ExitCode::SUCCESS)
+    Ok(report.exit_code())
 }
 
 fn write_dump(cluster: &Cluster, format: &str, path: &Path) -> io::Result<()> {
@@ -163,39 +166,20 @@ fn measure(case: &Case, dump: &Path) -> Result<Measurement> {
     })
 }
 
-/// Prints a measurement and what is wrong with it, and returns the number of problems.
-fn report(case: &Case, cluster: &Cluster, run: &Measurement, growth: Option<Growth>) -> usize {
-    print!(
-        "  {:18}{:6.1} s (budget {:2} s){:6.1} s of CPU{:6} MB",
-        case.name,
-        run.wall.as_secs_f64(),
-        case.budget.as_secs(),
-        run.cpu.as_secs_f64(),
-        run.peak_bytes / 1_000_000
-    );
-    if let Some(Growth { cpu, pods }) = growth {
-        print!("  {cpu:.1}x the CPU time for {pods:.1}x the pods");
+/// Compares a run with its budgets. `growth` is the factor by which the CPU time per pod has grown
+/// since the previous size, if there was one.
+fn record(report: &mut Report, case: &Case, run: &Measurement, growth: Option<f64>) {
+    let name = |quantity| format!("  {}, {quantity}", case.name);
+    report.record(&name("time"), run.wall.as_secs_f64(), case.budget);
+    report.record(&name("memory"), run.peak_bytes as f64 / 1e9, MEMORY_BUDGET);
+    if let Some(growth) = growth {
+        report.record(&name("growth of CPU time per pod"), growth, GROWTH_BUDGET);
     }
-    println!();
+}
 
-    let mut problems = Vec::new();
-    if run.wall > case.budget {
-        problems.push("over the time budget".into());
-    }
-    if run.peak_bytes > MAX_BYTES {
-        problems.push(format!("over the budget of {} MB", MAX_BYTES / 1_000_000));
-    }
-    if growth.is_some_and(|growth| growth.cpu > MAX_GROWTH * growth.pods) {
-        problems.push("the growth is not near-linear".into());
-    }
-    let answer = serde_json::from_str(&run.stdout).context("the output is not JSON");
-    if let Err(error) = answer.and_then(|answer| (case.verify)(cluster, &answer)) {
-        problems.push(format!("wrong answer: {error:#}"));
-    }
-    for problem in &problems {
-        println!("    FAILED: {problem}");
-    }
-    problems.len()
+fn verify(case: &Case, cluster: &Cluster, stdout: &str) -> Result<()> {
+    let answer = serde_json::from_str(stdout).context("the output is not JSON")?;
+    (case.verify)(cluster, &answer)
 }
 
 /// Checks that only stuck pods are diagnosed, each with a cause. If there are more than

@@ -1,12 +1,11 @@
 //! Checks that redaction takes linear time on lines that are built to make it quadratic.
 
-use std::hint::black_box;
 use std::process::ExitCode;
-use std::time::{Duration, Instant};
+use tsunagu_bench::{Budget, Report, best_time};
 use tsunagu_parser::redact;
 
-/// The time limit for one line. A quadratic implementation would take up to a minute.
-const BUDGET: Duration = Duration::from_secs(1);
+/// The budget for one line. A quadratic implementation would take up to a minute.
+const BUDGET: Budget = Budget::seconds(1.0, 0.1);
 /// The length of each half of a line, in bytes.
 const HALF_LEN: usize = 100_000;
 
@@ -30,18 +29,12 @@ const LINES: [(&str, &str, &str, &str); 13] = [
 ];
 
 fn main() -> ExitCode {
-    let mut code = ExitCode::SUCCESS;
+    let mut report = Report::default();
     for (head, middle, tail, end) in LINES {
         let half = |text: &str| text.repeat(HALF_LEN / text.len());
         let line = [&half(head), middle, &half(tail), end].concat();
-        let start = Instant::now();
-        black_box(redact(&line));
-        let elapsed = start.elapsed();
-        println!("{head:?} and {tail:?}: {elapsed:.1?}");
-        if elapsed > BUDGET {
-            println!("  budget of {BUDGET:?} MISSED");
-            code = ExitCode::FAILURE;
-        }
+        let (seconds, _) = best_time(|| redact(&line));
+        report.record(&format!("{head:?} and {tail:?}"), seconds, BUDGET);
     }
-    code
+    report.exit_code()
 }

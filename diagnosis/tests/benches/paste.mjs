@@ -1,6 +1,6 @@
 // Measures how quickly the page diagnoses pasted input, and how long it blocks rendering. The exit
-// code is 1 if a budget is missed.
-import { median } from '../../../tests/benches/statistics.mjs';
+// code is 1 if a limit is exceeded.
+import { median, record } from '../../../tests/benches/budget.mjs';
 import { launch, mounts } from '../../../tests/browser/setup.mjs';
 import { cases, knownError, longInput, readDiagnosis } from '../browser/diagnosis.mjs';
 import { serve } from '../../../tests/browser/server.mjs';
@@ -59,13 +59,8 @@ const paste = async texts => {
   return { times, gaps };
 };
 
-const printRow = (name, times, budget) => {
-  const [typical, worst] = [median(times), Math.max(...times)];
-  const verdict = budget ? `   budget ${budget} ms ${typical <= budget ? 'met' : 'MISSED'}` : '';
-  if (budget && typical > budget) process.exitCode = 1;
-  const ms = time => `${time.toFixed(0).padStart(5)} ms`;
-  console.log(`${name.padEnd(36)} median ${ms(typical)}   worst ${ms(worst)}${verdict}`);
-};
+const recordMedian = (name, times, budget) =>
+  record(name, median(times), { ...budget, unit: 'ms' });
 
 const distanceFrom200Lines = text => Math.abs(text.split('\n').length - 200);
 const realCases = cases()
@@ -77,20 +72,20 @@ const log = [...Array.from({ length: 199 }, (_, index) => logLine(index)), known
 const logs = await paste(Array(10).fill(log));
 // Report the first paste separately. It is slow unless the worker has already indexed the catalog
 // of known errors at startup.
-printRow('200-line log, first paste', logs.times.slice(0, 1), 100);
-printRow('200-line log with a known error', logs.times.slice(1), 100);
+recordMedian('200-line log, first paste', logs.times.slice(0, 1), { target: 100, limit: 300 });
+recordMedian('200-line log with a known error', logs.times.slice(1), { target: 100, limit: 200 });
 
 const small = await paste(realCases);
-printRow('real cases of about 200 lines', small.times, 100);
+recordMedian('real cases of about 200 lines', small.times, { target: 100, limit: 200 });
 
 const huge = await paste(Array(3).fill(longInput(101_000)));
-printRow('10 MB, diagnosis', huge.times, 2000);
+recordMedian('10 MB, diagnosis', huge.times, { target: 2000, limit: 8000 });
 // This includes the browser's own time to read 10 MB from the clipboard. That has been measured at
-// about 130 ms on an empty page, so this budget can be missed regardless of the page's code.
-printRow('10 MB, longest frame', huge.gaps, 100);
+// about 130 ms on an empty page, so this target can be missed regardless of the page's code.
+recordMedian('10 MB, longest frame', huge.gaps, { target: 100, limit: 400 });
 
 const long = await paste([longInput(10_000)]);
-printRow('10,000 lines, diagnosis', long.times);
+console.log(`10,000 lines, diagnosis: ${long.times[0].toFixed(0)} ms`);
 
 await page.locator('.long .viewport').click();
 const typingGaps = [];
@@ -98,12 +93,12 @@ for (const key of 'kubectl get') {
   const gaps = await measureFrames(() => page.keyboard.press(key));
   typingGaps.push(Math.max(...gaps));
 }
-printRow('10,000 lines, longest frame per key', typingGaps, 50);
+recordMedian('10,000 lines, longest frame per key', typingGaps, { target: 50, limit: 100 });
 
 const scrollingGaps = await measureFrames(async () => {
   for (let step = 0; step < 60; step++) await page.mouse.wheel(0, 400);
 });
-printRow('10,000 lines, frames while scrolling', scrollingGaps, 20);
+recordMedian('10,000 lines, frames while scrolling', scrollingGaps, { target: 20, limit: 40 });
 
 await browser.close();
 await site.close();

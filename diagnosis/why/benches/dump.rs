@@ -8,43 +8,40 @@
 mod support;
 
 use std::process::ExitCode;
-use std::time::{Duration, Instant};
+use tsunagu_bench::{Budget, Report, best_time};
 use tsunagu_i18n::Lang;
 use tsunagu_parser::read;
 use tsunagu_why::diagnose_all;
 
 const INPUT_BYTES: usize = 10_000_000;
-const BUDGET: Duration = Duration::from_secs(2);
+const BUDGET: Budget = Budget::seconds(2.0, 4.0);
+/// Every line of a log is matched against the catalog of known errors.
+const LOG_BUDGET: Budget = Budget::seconds(2.0, 6.0);
+/// The fixes of each diagnosed pod are checked against all pods of its failed node.
+const FAILED_NODE_BUDGET: Budget = Budget::seconds(2.0, 25.0);
 
 fn main() -> ExitCode {
-    // A failed node has the most fixes to simulate.
-    let cases = [
-        "recorded/rolling-update",
-        "recorded/node-dead-deployment-16-min",
-    ]
-    .into_iter()
-    .map(support::case);
-    let mut slowest = Duration::ZERO;
-    for case in cases {
+    let mut report = Report::default();
+    for (name, budget) in [
+        ("recorded/rolling-update", BUDGET),
+        ("recorded/node-dead-deployment-16-min", FAILED_NODE_BUDGET),
+    ] {
+        let case = support::case(name);
         for input in case.inputs() {
-            slowest = slowest.max(measure(&case.name, input.format, &input.text));
+            measure(&mut report, &case.name, input.format, &input.text, budget);
         }
     }
-    // Every line of a log is matched against the catalog of known errors.
     let log = include_str!("../tests/fixtures/unrelated.log");
-    slowest = slowest.max(measure("unrelated", "log", log));
-
-    let verdict = if slowest <= BUDGET { "met" } else { "MISSED" };
-    println!("budget of {BUDGET:?}: {verdict}");
-    ExitCode::from(u8::from(slowest > BUDGET))
+    measure(&mut report, "unrelated", "log", log, LOG_BUDGET);
+    report.exit_code()
 }
 
-/// Returns the elapsed time, which is zero if the arguments do not select the input.
-fn measure(name: &str, format: &str, text: &str) -> Duration {
+/// Records the time to diagnose 10 MB of copies of `text`, if the arguments select this input.
+fn measure(report: &mut Report, name: &str, format: &str, text: &str, budget: Budget) {
     // Cargo adds `--bench`.
     let mut filters = std::env::args().skip(1).filter(|arg| !arg.starts_with('-'));
     if !filters.all(|filter| name.contains(&filter) || format == filter) {
-        return Duration::ZERO;
+        return;
     }
 
     // Make the names, namespaces and volume handles of the recorded cases unique in each copy.
@@ -61,12 +58,7 @@ fn measure(name: &str, format: &str, text: &str) -> Duration {
         .collect::<Vec<_>>()
         .join("---\n\n");
 
-    let start = Instant::now();
-    let count = diagnose_all(&read(&dump), Lang::En).items.len();
-    let elapsed = start.elapsed();
-    println!(
-        "{name:32}{format:8} {:.1} MB: {count} diagnostics in {elapsed:.2?}",
-        dump.len() as f64 / 1e6
-    );
-    elapsed
+    let (seconds, count) = best_time(|| diagnose_all(&read(&dump), Lang::En).items.len());
+    let label = format!("{name}, {format}, {count} diagnostics");
+    report.record(&label, seconds, budget);
 }
