@@ -269,8 +269,12 @@ pub enum InvalidPlacement {
         Domains::CAPACITY
     )]
     TooMany,
-    /// A dependency or link refers to something that does not exist, or a group is empty.
-    #[error("a dependency is empty, or a dependency or link names an unknown domain or member")]
+    /// A dependency or link refers to something that does not exist, a group of dependencies is
+    /// empty, or both ends of a link are the same.
+    #[error(
+        "a domain or member is unknown, a group of dependencies is empty, \
+         or both ends of a link are the same"
+    )]
     InvalidReference,
     /// There is no voting member.
     #[error("at least one member must be a voting member")]
@@ -281,8 +285,8 @@ impl Placement {
     /// Creates a placement.
     ///
     /// # Errors
-    /// Fails on a duplicate name, too many items, an unknown ID, an empty group, or no voting
-    /// member.
+    /// Fails on a duplicate name, too many items, an unknown ID, an empty group, a link whose ends
+    /// are the same, or no voting member.
     pub fn new(
         domains: Vec<Domain>,
         members: Vec<Member>,

@@ -154,12 +154,9 @@ fn resolve_settings(input: &Spanned<input::Settings>) -> Result<Settings> {
             .election_timeout
             .map_or(defaults.timers.election, |duration| duration.0),
     };
-    let timers = timers.validate().map_err(|_| {
-        input.location.error(
-            "etcd requires `electionTimeout` to be at least 5 times `heartbeatInterval` \
-             and at most 50s",
-        )
-    })?;
+    let timers = timers
+        .validate()
+        .map_err(|error| input.location.error(error.to_string()))?;
     Ok(Settings {
         pre_vote: input.pre_vote.unwrap_or(defaults.pre_vote),
         continuous_writes: input

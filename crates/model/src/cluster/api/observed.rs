@@ -494,8 +494,8 @@ pub enum SnapshotProblem {
     /// The object refers to a missing object with this kind and name.
     #[error("the object refers to the missing {0} `{1}`")]
     MissingReference(&'static str, Name),
-    /// The object is bound or running, but does not specify its PV, PVC or node.
-    #[error("the object is bound or running, but does not name its PV, PVC or node")]
+    /// The object's phase requires a PV, a PVC or a node, but the object names none.
+    #[error("the object's phase requires a PV, a PVC or a node, but it names none")]
     MissingBinding,
     /// The single-node volume is also attached to this node.
     #[error("the single-node volume is also attached to node `{0}`")]
