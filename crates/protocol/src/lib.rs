@@ -32,6 +32,9 @@ pub const KUSTOMIZATION_FILES: [&str; 3] =
     ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
 /// Something that the reader did.
+///
+/// Links and saved work contain inputs as JSON, so renaming a variant or a field requires a new
+/// [`FORMAT_VERSION`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Input {
     /// Typed or pasted this text, and pressed Enter.
@@ -201,19 +204,14 @@ pub enum Reply {
     /// The reply to [`Request::Edit`].
     Edited,
     /// The reply to [`Request::Complete`].
-    Completed {
-        /// The command line in the request.
-        line: String,
-        /// The words that can replace the line's last word, sorted.
-        words: Rc<[String]>,
-    },
+    Completed(Rc<Completions>),
     /// The reply to [`Request::CheckManifest`] and [`Request::CheckChallenge`]: the first line of
     /// the file's error, if it has one.
     Checked(Option<String>),
     /// The reply to [`Request::Share`]: the parts of the link.
     Shared(Rc<Shared>),
     /// The reply to [`Request::MakeChallenge`]: the text of the new challenge file.
-    Made(Rc<str>),
+    NewChallenge(Rc<str>),
     /// The reply to [`Request::RecordSolution`]: the text of the challenge file, with the new
     /// solution.
     Recorded(Rc<str>),
@@ -221,6 +219,15 @@ pub enum Reply {
     Packed(Rc<str>),
     /// Why the request was not carried out.
     Refused(String),
+}
+
+/// The candidates for completing a command line with Tab.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Completions {
+    /// The command line in the request.
+    pub line: String,
+    /// The words that can replace the line's last word, sorted.
+    pub words: Rc<[String]>,
 }
 
 /// The state after a request.

@@ -20,7 +20,7 @@ pub use view::course;
 
 use std::rc::Rc;
 use tsunagu_playground::{Challenge, Terminal, Workspace};
-use tsunagu_protocol::{Reply, Request};
+use tsunagu_protocol::{Completions, Reply, Request};
 use view::clip;
 
 /// The length of an error or a list that the page shows, in characters.
@@ -79,7 +79,7 @@ impl Engine {
                     Ok(workspace) => view::completions(workspace.session().terminal(), &line),
                     Err(_) => Rc::default(),
                 };
-                Reply::Completed { line, words }
+                Reply::Completed(Completions { line, words }.into())
             }
             Request::CheckManifest { name, text } => {
                 checked(Terminal::manifest_error(&name, &text))
@@ -89,7 +89,9 @@ impl Engine {
                 let link = share::link(workspace?, self.source.as_ref(), with_steps);
                 Reply::Shared(link.into())
             }
-            Request::MakeChallenge => Reply::Made(share::make_challenge(workspace?)?.into()),
+            Request::MakeChallenge => {
+                Reply::NewChallenge(share::make_challenge(workspace?)?.into())
+            }
             Request::RecordSolution(source) => {
                 Reply::Recorded(share::record_solution(workspace?, &source)?.into())
             }

@@ -72,7 +72,7 @@ fn use_keys(props: &PromptProps) -> Keys {
     });
     use_effect_with(ByAddress(props.pane.state.completions.clone()), {
         let keys = keys.clone();
-        move |completions| keys.take_completions(&completions.0.0, &completions.0.1)
+        move |ByAddress(completions)| keys.take_completions(&completions.line, &completions.words)
     });
     let (input, dispatch) = (props.input.clone(), props.pane.dispatch.clone());
     use_effect_with(props.pane.state.screen.focus, move |focus| {

@@ -26,8 +26,8 @@ use queue::{Queue, TIMEOUT};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use tsunagu_protocol::{
-    Change, Draft, FILE_BYTES, INTRO, Input, Listing, Progress, Request, Shared, Task, View,
-    challenge_file,
+    Change, Completions, Draft, FILE_BYTES, INTRO, Input, Listing, Progress, Request, Shared, Task,
+    View, challenge_file,
 };
 
 /// The name of an author's challenge file in the editor.
@@ -101,7 +101,7 @@ pub(crate) struct State {
     pub(crate) steps: Rc<str>,
     pub(crate) files: BTreeMap<String, Rc<str>>,
     /// The last line that was sent for Tab completion, and its candidates.
-    pub(crate) completions: Rc<(String, Rc<[String]>)>,
+    pub(crate) completions: Rc<Completions>,
     /// If the last check of a file has found an error, the request for that check and the error
     /// message.
     pub(crate) problem: Option<(Request, String)>,

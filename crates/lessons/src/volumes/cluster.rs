@@ -169,13 +169,13 @@ impl Cluster {
     /// schedules a pod, attaches its volume and then mounts it, and stops at the first failure. A
     /// rejected mount is therefore reported as a failed attach if the attach would fail too.
     pub(super) fn root_cause(&self, rejection: &Rejection) -> Rule {
-        let obstacle = match *rejection {
+        let attach_rejection = match *rejection {
             Rejection::NotAttachedToNode { node, .. } => self.attach_rejection(node),
             _ => None,
         };
         let has_its_only_pod = self.settings.mode == AccessMode::ReadWriteOncePod
             && self.volume().is_some_and(|volume| volume.mount_count() > 0);
-        match obstacle.as_ref().unwrap_or(rejection).rule() {
+        match attach_rejection.as_ref().unwrap_or(rejection).rule() {
             // The scheduler rejects a second pod, so no attach is ever tried for it.
             Rule::AttachedElsewhere if has_its_only_pod => Rule::ReadWriteOncePodConflict,
             rule => rule,

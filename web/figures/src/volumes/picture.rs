@@ -127,10 +127,10 @@ impl Picture<'_> {
     fn line(&self, cluster: &Cluster, node: NodeId, from: Column) -> Option<Html> {
         let name = cluster.history.now().node(node)?.name.as_str();
         // The reason that a pod is waiting stays in the picture for as long as the pod waits.
-        let obstacle = waiting_pods(cluster, node)
+        let attach_rejection = waiting_pods(cluster, node)
             .next()
             .and_then(|_| cluster.attach_rejection(node));
-        let refusal = (cluster.rejection().into_iter().chain(&obstacle))
+        let refusal = (cluster.rejection().into_iter().chain(&attach_rejection))
             .filter_map(|rejection| messages::refusal(cluster, rejection, self.context.lang))
             .find(|refusal| refusal.node == node && cluster.scene != Scene::Zones);
         let state = if cluster.is_attached_to(node) {

@@ -99,7 +99,7 @@ impl Keys {
                 let line = search(self.history(), &state.work.line, skipped);
                 line.unwrap_or(state.text(Text::NoMatch)).into()
             }
-            Mode::Listing => state.completions.1.join(" "),
+            Mode::Listing => state.completions.words.join(" "),
             _ => String::new(),
         }
     }

@@ -4,7 +4,7 @@ use super::keys::{Keys, Mode, head};
 use crate::state::{Action, Engine};
 use crate::text::Text;
 use crate::{PaneProps, is_first_click, replaceable_button};
-use tsunagu_protocol::{Change, Input, Request};
+use tsunagu_protocol::{Change, Completions, Input, Request};
 use tsunagu_ui::Label;
 use yew::prelude::*;
 
@@ -65,7 +65,7 @@ fn running(
 /// Offers the words that can end the line.
 fn completions(keys: &Keys) -> Html {
     let state = &keys.pane.state;
-    let (line, words) = &*state.completions;
+    let Completions { line, words } = &*state.completions;
     let button = |word: &String| {
         let (keys, picked) = (keys.clone(), word.clone());
         // The second click of a double click would pick one of the next words.

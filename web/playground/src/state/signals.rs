@@ -106,12 +106,12 @@ impl State {
             Reply::Opened { task, update } => self.opened(task, update, cx),
             Reply::Changed(update) => self.changed(input, update, cx),
             Reply::Edited => {}
-            Reply::Completed { line, words } => self.completions = Rc::new((line, words)),
+            Reply::Completed(completions) => self.completions = completions,
             Reply::Checked(problem) => self.problem = request.zip(problem),
             // The panel has been opened again, perhaps for another kind of link.
             Reply::Shared(_) if self.queue.has(|it| matches!(it, Request::Share { .. })) => {}
             Reply::Shared(shared) => self.shared = Some(shared),
-            Reply::Made(text) => self.open_new_challenge(&text, cx),
+            Reply::NewChallenge(text) => self.open_new_challenge(&text, cx),
             // The author has gone on typing.
             Reply::Recorded(_)
                 if request != self.record_request()

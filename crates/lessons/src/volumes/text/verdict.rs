@@ -222,11 +222,11 @@ fn with_most_urgent_reason(cluster: &Cluster, explanation: Explanation) -> Expla
     let Explanation { tone, result, .. } = explanation;
     let may_collide =
         !cluster.unconfirmed().is_empty() && !cluster.settings.mode.is_multi_attach_allowed();
-    let obstacle = cluster
+    let attach_rejection = cluster
         .waiting
         .first()
         .map(|pod| cluster.attach_rejection(pod.node));
-    match (result, obstacle) {
+    match (result, attach_rejection) {
         _ if cluster.is_damaged() => {
             Explanation::new(Tone::Danger, result, Message::StaysCorrupted)
         }
