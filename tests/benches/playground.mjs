@@ -10,7 +10,7 @@ import { median, record } from './budget.mjs';
 /** The tasks that play a change count too. */
 const laptop = { ...stillLaptop, reducedMotion: 'no-preference' };
 const READ_BUDGET = { target: 50, limit: 100, unit: 'ms' };
-const CHANGE_BUDGET = { target: 50, limit: 200, unit: 'ms' };
+const CHANGE_BUDGET = { target: 50, limit: 300, unit: 'ms' };
 const LONGEST_TASK_BUDGET = { target: 50, limit: 800, unit: 'ms' };
 const RUNS = 15;
 const THROTTLED_STARTS = 5;

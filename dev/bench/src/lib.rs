@@ -32,6 +32,11 @@ impl Budget {
         }
     }
 
+    /// Returns whether `value` is within the limit. NaN is not.
+    fn allows(self, value: f64) -> bool {
+        value <= self.limit
+    }
+
     /// Returns the text that compares `value` with both bounds.
     fn describe(self, value: f64) -> String {
         let Budget {
@@ -40,7 +45,7 @@ impl Budget {
             unit,
         } = self;
         let target_status = if value <= target { "met" } else { "missed" };
-        let limit_status = if value <= limit { "" } else { " EXCEEDED" };
+        let limit_status = if self.allows(value) { "" } else { " EXCEEDED" };
         format!(
             "{value:.4} {unit} (target {target} {unit} {target_status}, \
              limit {limit} {unit}{limit_status})"
@@ -58,7 +63,7 @@ impl Report {
     /// Prints a measurement in the budget's unit. The benchmark fails if `value` exceeds the limit.
     pub fn record(&mut self, name: &str, value: f64, budget: Budget) {
         println!("{name}: {}", budget.describe(value));
-        self.has_failed |= value > budget.limit;
+        self.has_failed |= !budget.allows(value);
     }
 
     /// Fails the benchmark for a reason other than a budget, such as a wrong answer.
@@ -105,6 +110,11 @@ mod tests {
                 3.5,
                 true,
                 "3.5000 s (target 1 s missed, limit 3 s EXCEEDED)",
+            ),
+            (
+                f64::NAN,
+                true,
+                "NaN s (target 1 s missed, limit 3 s EXCEEDED)",
             ),
         ] {
             let mut report = Report::default();

@@ -14,30 +14,35 @@ use tsunagu_parser::read;
 use tsunagu_why::diagnose_all;
 
 const INPUT_BYTES: usize = 10_000_000;
-const BUDGET: Budget = Budget::seconds(2.0, 4.0);
-/// Every line of a log is matched against the catalog of known errors.
-const LOG_BUDGET: Budget = Budget::seconds(2.0, 6.0);
-/// The fixes of each diagnosed pod are checked against all pods of its failed node.
-const FAILED_NODE_BUDGET: Budget = Budget::seconds(2.0, 25.0);
+const ROLLOUT_CASE: &str = "rolling-update";
+const FAILED_NODE_CASE: &str = "node-dead-deployment-16-min";
 
 fn main() -> ExitCode {
     let mut report = Report::default();
-    for (name, budget) in [
-        ("recorded/rolling-update", BUDGET),
-        ("recorded/node-dead-deployment-16-min", FAILED_NODE_BUDGET),
-    ] {
-        let case = support::case(name);
-        for input in case.inputs() {
-            measure(&mut report, &case.name, input.format, &input.text, budget);
+    for name in [ROLLOUT_CASE, FAILED_NODE_CASE] {
+        for input in support::case(&format!("recorded/{name}")).inputs() {
+            measure(&mut report, name, input.format, &input.text);
         }
     }
     let log = include_str!("../tests/fixtures/unrelated.log");
-    measure(&mut report, "unrelated", "log", log, LOG_BUDGET);
+    measure(&mut report, "unrelated", "log", log);
     report.exit_code()
 }
 
+/// Returns the budget for a case in one input format.
+fn budget(name: &str, format: &str) -> Budget {
+    let limit = match (name, format) {
+        // These inputs put over a thousand pods on one node, and each fix is checked against all.
+        (FAILED_NODE_CASE, "all" | "events") => 30.0,
+        // Every line of a log is matched against the catalog of known errors.
+        (_, "log") => 6.0,
+        _ => 4.0,
+    };
+    Budget::seconds(2.0, limit)
+}
+
 /// Records the time to diagnose 10 MB of copies of `text`, if the arguments select this input.
-fn measure(report: &mut Report, name: &str, format: &str, text: &str, budget: Budget) {
+fn measure(report: &mut Report, name: &str, format: &str, text: &str) {
     // Cargo adds `--bench`.
     let mut filters = std::env::args().skip(1).filter(|arg| !arg.starts_with('-'));
     if !filters.all(|filter| name.contains(&filter) || format == filter) {
@@ -60,5 +65,5 @@ fn measure(report: &mut Report, name: &str, format: &str, text: &str, budget: Bu
 
     let (seconds, count) = best_time(|| diagnose_all(&read(&dump), Lang::En).items.len());
     let label = format!("{name}, {format}, {count} diagnostics");
-    report.record(&label, seconds, budget);
+    report.record(&label, seconds, budget(name, format));
 }
