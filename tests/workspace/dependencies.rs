@@ -144,6 +144,7 @@ fn each_page_uses_only_its_crates_and_each_member_has_a_place() {
         &["web/generator"],
     ]
     .concat();
+    assert_only_compiles(&products, false, &[&products]);
     for member in WORKSPACE.keys().map(String::as_str) {
         let is_for_development =
             member.starts_with("dev/") || member.ends_with("tests") || member == "xtask";

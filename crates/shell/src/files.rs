@@ -92,7 +92,7 @@ impl<'a> Files<'a> {
         self.now
     }
 
-    /// Returns the number of [steps](limits::STEPS) so far.
+    /// Returns the amount of work done so far, which counts against [`limits::STEPS`].
     #[must_use]
     pub fn steps(&self) -> u64 {
         self.steps.get()

@@ -19,7 +19,7 @@ pub struct Mount {
 
 #[wasm_bindgen]
 impl Mount {
-    /// Creates an empty mount on `node`.
+    /// Prepares the DOM element `node` as the place in which to render a playground.
     #[wasm_bindgen(constructor)]
     #[must_use]
     pub fn new(node: Element) -> Mount {

@@ -78,7 +78,8 @@ pub struct Session {
     pub slot: Option<usize>,
     /// When the user's volume was mounted in the pod.
     pub mounted: Millis,
-    /// When the agent started to work, which ends the user's wait.
+    /// When the program in the sandbox started to work on the user's files, which ends the user's
+    /// wait.
     pub served: Millis,
 }
 

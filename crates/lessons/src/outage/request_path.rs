@@ -133,7 +133,8 @@ impl Run {
         !self.clicks.is_empty()
     }
 
-    /// Returns the ticks since the last click. There are always several.
+    /// Returns the shop's state at each [`Tick`] of the playback since the last click. The slice is
+    /// never empty.
     #[must_use]
     pub fn ticks(&self) -> &[Tick] {
         &self.ticks

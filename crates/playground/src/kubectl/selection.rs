@@ -27,7 +27,7 @@ pub(super) struct TargetScope {
 }
 
 impl TargetScope {
-    /// Returns each of `kinds`, followed by the kind of each of `keys`.
+    /// Returns every kind that the command refers to, with or without the name of an object.
     pub(super) fn all_kinds(&self) -> impl Iterator<Item = Kind> {
         let named = self.keys.iter().map(|key| key.kind);
         self.kinds.iter().copied().chain(named)

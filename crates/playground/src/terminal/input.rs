@@ -16,7 +16,8 @@ impl Terminal {
         self.perform(&Input::Run(text.into()))
     }
 
-    /// Carries out an input, lets the clock catch up with it, and adds the notes to its output.
+    /// Carries out an input, and advances the clock through the changes that closely follow it. The
+    /// output ends with any [notes](crate#terms) for the reader.
     ///
     /// A [`Session`](crate::Session) takes these steps itself, because it keeps the state before
     /// the clock catches up.

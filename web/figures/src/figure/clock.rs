@@ -140,7 +140,8 @@ impl Clock {
         (0..self.position / BEAT).map(|beat| self.event_at(beat * BEAT))
     }
 
-    /// Returns the position of each [`BEAT`] from the current event until the next.
+    /// Returns playback times in milliseconds, one [`BEAT`] apart, from the current event until the
+    /// next. Repeated animations, such as a pod's writes, start at these times.
     pub(crate) fn beats(&self) -> impl Iterator<Item = u32> {
         self.span(self.event()).step_by(BEAT as usize)
     }
