@@ -12,6 +12,8 @@ updates:
       wasm-bindgen:
         patterns: ['wasm-bindgen*', 'js-sys', 'web-sys']
       cargo:
+        # These are pinned to exact versions, so each update gets its own pull request.
+        exclude-patterns: ['yew', 'granit-parser']
         update-types: [minor, patch]
 
   - package-ecosystem: npm
