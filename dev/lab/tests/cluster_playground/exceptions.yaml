@@ -122,3 +122,8 @@ generated:
   - ['10\.96\.\d+\.\d+', SERVICE-IP]
   # The scheduler says this about dynamic resource allocation, which the playground lacks.
   - ['no new claims to deallocate, ', '']
+  # The Deployment controller reports progress when it sees `updatedReplicas` rise. In a rollout of
+  # one pod, that count goes from 1 to 0 and back to 1. If the ReplicaSet controller creates the pod
+  # before the 0 is recorded, the `Progressing` condition keeps its earlier reason and message.
+  - [NewReplicaSetCreated, ReplicaSetUpdated]
+  - ['Created new replica set (\\"[\w-]+\\")', 'ReplicaSet $1 is progressing.']
