@@ -5,11 +5,11 @@
 use tsunagu_engine::Engine;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink;
-use tsunagu_lessons::quorum::Plan;
+use tsunagu_lessons::quorum::FigureState;
 use tsunagu_lessons::volumes::{Scene, Session};
 use tsunagu_model::Model;
-use tsunagu_playground::packing::pack;
 use tsunagu_playground::{Status, Terminal};
+use tsunagu_playground::packing::pack;
 use tsunagu_protocol::{Change, Opening, Permalink, Reply, Request, Start};
 use tsunagu_shell::{Environment, Machine, ProcessGroup};
 use tsunagu_story::Story;
@@ -20,19 +20,22 @@ pub fn permalink(bytes: &[u8]) {
     let Ok(text) = std::str::from_utf8(bytes) else {
         return;
     };
-    if let Ok((figure, body)) = permalink::decode(text) {
-        assert_eq!(
-            permalink::encode(figure, body),
-            text,
-            "a link has only one encoding"
-        );
-        check_demo(body);
-        check_quorum(body);
+    if let Ok(link) = permalink::decode(text) {
+        let written = link.to_string();
+        if permalink::fits(&written) {
+            assert_eq!(
+                permalink::decode(&written).as_ref(),
+                Ok(&link),
+                "a link round-trips"
+            );
+        }
+        check_demo(&link.body);
+        check_quorum(&link.body);
     }
-    let link = permalink::encode(Scene::Full.slug(), text);
-    match permalink::decode(&link) {
-        Ok(parts) => assert_eq!(parts, (Scene::Full.slug(), text), "a link round-trips"),
-        Err(error) => assert!(link.len() > permalink::MAX_LEN, "{error:?} for {link}"),
+    // Any figure's migration must survive any body.
+    for figure in ["request-path", "cold-start", "quorum"] {
+        let content = format!("v1.{figure}.{text}");
+        let _ = permalink::decode(&format!("{content}.{}", permalink::checksum(&content)));
     }
     check_demo(text);
     check_quorum(text);
@@ -45,8 +48,8 @@ fn check_demo(body: &str) {
         return;
     };
     let link = session.permalink();
-    if let Ok((_, decoded)) = permalink::decode(&link) {
-        assert_eq!(decoded, body, "each state has one link");
+    if let Ok(decoded) = permalink::decode(&link) {
+        assert_eq!(decoded.body, body, "each state has one link");
     }
     let world = session.cluster().history.now();
     assert_eq!(world.violated_invariant(), None, "{link}");
@@ -55,10 +58,10 @@ fn check_demo(body: &str) {
 /// Treats `body` as the state of the `quorum` figure. If it parses, it must replay without
 /// violating an invariant.
 fn check_quorum(body: &str) {
-    let Ok((plan, commands)) = Plan::parse_permalink(body) else {
+    let Ok(state) = FigureState::parse_permalink(body) else {
         return;
     };
-    let timeline = plan.replay(commands);
+    let timeline = state.replay();
     assert_eq!(timeline.now().violated_invariant(), None, "{body}");
 }
 

@@ -38,9 +38,9 @@ const defineInspect = ({ slug, controls, maxHeight, seed }) => {
     if (moved) problems.push(`the click moved ${moved}`);
     if (height > maxHeight) problems.push(`${height} px high`);
     const { permalink } = root.querySelector('[data-permalink]').dataset;
-    // The permalink of these figures is that of the result, wherever their clock stands.
-    const linksToResult = ['unreachable', 'cold-start', 'slow-vpn', 'request-path'].includes(slug);
-    if (!root.dataset.playback || !linksToResult)
+    // The expected picture of these figures is that of the result, wherever their clock stands.
+    const expectsResult = ['unreachable', 'cold-start', 'slow-vpn', 'request-path'].includes(slug);
+    if (!root.dataset.playback || (root.dataset.playback === 'paused' && !expectsResult))
       window.states.set(permalink, [...(window.states.get(permalink) ?? []), root.cloneNode(true)]);
 
     const candidates = root.querySelectorAll(mode === 'hint' ? '.suggested' : controls);

@@ -102,7 +102,7 @@ test('a link in an article shows a state of its figure', englishPage, async ({ p
     await page.goto(`${site().url}/page/en/${slug}/`);
     await ready(page);
     for (const appendix of await page.locator('.appendix > summary').all()) await appendix.click();
-    for (const link of await page.locator('.article a[href^="#v1."]').all()) {
+    for (const link of await page.locator('.article a[href^="#v"][href*="."]').all()) {
       const code = (await link.getAttribute('href')).slice(1);
       await link.click();
       const figure = page.locator(`.figure:focus:has([data-permalink="${code}"])`);

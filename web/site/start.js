@@ -1,18 +1,46 @@
 // Starts the figures of a page. It is inlined after `early-input.js`, whose functions it uses.
 // `src/island.rs` describes the URL fragment.
 
+/** @type {(hash: string) => string[]} Returns the permalink codes in a fragment. */
+const codesIn = hash =>
+  hash
+    .slice(1)
+    .split('&')
+    .filter(part => part.includes('.'));
+
 /** Returns the figure whose permalink code is last in the fragment. */
 function linkedFigure() {
-  const slug = location.hash.split('&').at(-1).split('.')[1];
+  const slug = codesIn(location.hash).at(-1)?.split('.')[1];
   if (slug === undefined) return;
   const figures = [...document.querySelectorAll('.figure')];
   return figures.find(figure => figure.id === slug) ?? figures[0];
 }
 
 function showLinkedFigure() {
-  const figure = linkedFigure();
-  figure?.focus({ preventScroll: true });
-  figure?.scrollIntoView();
+  if (!linkedFigure()) return;
+  const last = location.hash.split('&').at(-1);
+  const section = [...document.querySelectorAll('[id]')].find(({ id }) => encodeURI(id) === last);
+  const target = section ?? linkedFigure();
+  target.focus({ preventScroll: true });
+  target.scrollIntoView();
+}
+
+/** Keeps the states of the other figures in the URL when a link within the page is followed. */
+function keepStatesAcrossLinks() {
+  // The front page has several addresses, and its link to itself must not load another one.
+  for (const link of document.querySelectorAll('.banner a[href*="#"]'))
+    if (document.getElementById(link.hash.slice(1))) link.href = link.hash;
+  let followed;
+  addEventListener('click', ({ target }) => (followed = target.closest('a')?.href));
+  addEventListener('hashchange', ({ oldURL, newURL }) => {
+    if (newURL !== followed) return;
+    followed = undefined;
+    const target = location.hash.slice(1);
+    const others = codesIn(new URL(oldURL).hash).filter(
+      code => code.split('.')[1] !== target.split('.')[1],
+    );
+    history.replaceState(null, '', `#${[...others, target].join('&')}`);
+  });
 }
 
 /** Records the input to a prerendered figure, and replaces it when its island has rendered. */
@@ -56,6 +84,7 @@ function showProgress() {
 }
 
 async function start(script, wasm) {
+  keepStatesAcrossLinks();
   showProgress();
   addEventListener('pageshow', showProgress);
   document.querySelectorAll('.figure').forEach(awaitIsland);

@@ -215,7 +215,7 @@ mod tests {
             guess,
             elapsed,
         };
-        scene.parse_permalink(permalink::body(&scene.permalink(state))) == Ok(state)
+        scene.parse_permalink(&permalink::body(&scene.permalink(state))) == Ok(state)
     }
 
     #[test]

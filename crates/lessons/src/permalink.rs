@@ -1,4 +1,5 @@
-//! Permalinks: `v1.<figure>.<body>.<checksum>`.
+//! Permalinks: `v<version>.<figure>.<body>.<checksum>`, with a [`Moment`] before the checksum if
+//! the figure's clock is paused.
 //!
 //! The body is the figure's state, serialized with [postcard] and encoded as URL-safe base64. A
 //! link contains only letters, digits, `-`, `_` and `.`, so it needs no quoting in a URL or a
@@ -6,24 +7,76 @@
 //! validates the state that it decodes.
 //!
 //! Postcard identifies fields and enum variants by position. Renaming them or appending a variant
-//! keeps existing links valid. Any other change to a serialized type needs a new [`VERSION`].
+//! keeps existing links valid. Any other change to a serialized type needs a new [`VERSION`], and a
+//! step in `migration`. A link has the lowest version that can express it, so a figure whose
+//! encoding has not changed still opens in a book with an older copy of the embed.
 
+mod migration;
 pub mod text;
 
 use alloc::format;
-use alloc::string::String;
+use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use core::fmt;
 use crc::{CRC_24_OPENPGP, Crc, NoTable};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-/// The version of the link format.
-pub const VERSION: u8 = 1;
+/// The newest version of the link format.
+pub const VERSION: u8 = 2;
+/// The version that introduced the [`Moment`].
+const MOMENT_VERSION: u8 = 2;
 
 /// The maximum length of a link in bytes. This also bounds the number of steps to replay.
 pub const MAX_LEN: usize = 8192;
+
+/// The contents of a permalink. [`Display`](fmt::Display) writes the link.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Link<'a> {
+    /// The name of the figure.
+    pub figure: &'a str,
+    /// The figure's state, in its current encoding.
+    pub body: String,
+    /// Where the figure's clock is paused, unless the state says that already.
+    pub moment: Option<Moment>,
+}
+
+/// A point in the playback of a figure, written as `<event>-<offset>`. It counts from an event, so
+/// that it keeps its meaning if the pace of the playback changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Moment {
+    /// The index of the latest event that has happened.
+    pub event: usize,
+    /// The playback time since that event, in milliseconds.
+    pub offset: u32,
+}
+
+impl Moment {
+    fn parse(text: &str) -> Option<Moment> {
+        let (event, offset) = text.split_once('-')?;
+        Some(Moment {
+            event: event.parse().ok()?,
+            offset: offset.parse().ok()?,
+        })
+    }
+}
+
+impl fmt::Display for Link<'_> {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Link { figure, body, .. } = self;
+        let version = migration::body_version(figure);
+        let content = match self.moment {
+            None => format!("v{version}.{figure}.{body}"),
+            Some(Moment { event, offset }) => {
+                let version = version.max(MOMENT_VERSION);
+                format!("v{version}.{figure}.{body}.{event}-{offset}")
+            }
+        };
+        write!(formatter, "{content}.{}", checksum(&content))
+    }
+}
 
 /// Why a link cannot be opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -56,7 +109,12 @@ pub enum LinkError {
 /// If postcard cannot represent `state`, such as a sequence of unknown length.
 #[must_use]
 pub fn create(figure: &str, state: &impl Serialize) -> String {
-    encode(figure, &URL_SAFE_NO_PAD.encode(serialize(state)))
+    encode(figure, &write(state))
+}
+
+/// Serializes a state as the body of a link.
+fn write(state: &impl Serialize) -> String {
+    URL_SAFE_NO_PAD.encode(serialize(state))
 }
 
 /// Deserializes the body of a link.
@@ -82,35 +140,61 @@ fn serialize(state: &impl Serialize) -> Vec<u8> {
 /// Adds the version, figure name and checksum to an encoded body.
 #[must_use]
 pub fn encode(figure: &str, body: &str) -> String {
-    let content = format!("v{VERSION}.{figure}.{body}");
-    format!("{content}.{}", checksum(&content))
+    let (body, moment) = (body.into(), None);
+    Link {
+        figure,
+        body,
+        moment,
+    }
+    .to_string()
 }
 
-/// Verifies a link and splits it into the figure name and the encoded body.
+/// Verifies a link and splits it into its parts. The body of an older link is migrated.
 ///
 /// # Errors
-/// If the text is not a link, has an unsupported version, is too long or fails the checksum.
-pub fn decode(link: &str) -> Result<(&str, &str), LinkError> {
+/// If the text is not a link, has a newer version, is too long, fails the checksum or cannot be
+/// migrated.
+pub fn decode(link: &str) -> Result<Link<'_>, LinkError> {
     let (prefix, _) = link.split_once('.').ok_or(LinkError::NotALink)?;
     let version = prefix
         .strip_prefix('v')
         .and_then(|number| number.parse().ok());
-    match version {
+    let version = match version {
         // `parse` also accepts other spellings, such as `v01`.
-        Some(VERSION) if prefix == format!("v{VERSION}") => {}
+        Some(version @ 1..=VERSION) if prefix == format!("v{version}") => version,
         Some(version) if version > VERSION => {
             return Err(LinkError::UnsupportedVersion { version });
         }
         _ => return Err(LinkError::NotALink),
-    }
+    };
     if link.len() > MAX_LEN {
         return Err(LinkError::TooLong);
     }
-    link.rsplit_once('.')
+    let (figure, state) = link
+        .rsplit_once('.')
         .filter(|(content, expected)| checksum(content) == *expected)
         .and_then(|(content, _)| content.split_once('.'))
-        .and_then(|(_, figure_and_body)| figure_and_body.split_once('.'))
-        .ok_or(LinkError::ChecksumMismatch)
+        .and_then(|(_, figure_and_state)| figure_and_state.split_once('.'))
+        .ok_or(LinkError::ChecksumMismatch)?;
+    let (body, moment) = match state.split_once('.') {
+        Some((body, moment)) => (
+            body,
+            Some(Moment::parse(moment).ok_or(LinkError::InvalidState)?),
+        ),
+        None => (state, None),
+    };
+    let body = migration::upgrade(figure, version, body)?;
+    Ok(Link {
+        figure,
+        body,
+        moment,
+    })
+}
+
+/// Returns whether a link is short enough to open, even with the longest [`Moment`] added.
+#[must_use]
+pub fn fits(link: &str) -> bool {
+    link.len() + ".4294967295-4294967295".len() <= MAX_LEN
 }
 
 /// Returns the CRC-24 of `text` as six hexadecimal digits.
@@ -122,8 +206,8 @@ pub fn checksum(text: &str) -> String {
 
 /// Returns the body of a valid link.
 #[cfg(test)]
-pub(crate) fn body(link: &str) -> &str {
-    decode(link).expect("a valid link").1
+pub(crate) fn body(link: &str) -> String {
+    decode(link).expect("a valid link").body
 }
 
 #[cfg(test)]
@@ -133,11 +217,34 @@ mod tests {
     #[test]
     fn state_round_trips() {
         let link = create("volumes", &(7_u8, "繋ぐ"));
-        let (figure, body) = decode(&link).expect("a valid link");
+        let Link { figure, body, .. } = decode(&link).expect("a valid link");
         assert_eq!(
-            (figure, read(body)),
+            (figure, read(&body)),
             ("volumes", Ok((7_u8, String::from("繋ぐ"))))
         );
+    }
+
+    #[test]
+    fn a_link_has_the_lowest_version_that_can_express_it() {
+        let paused = Some(Moment {
+            event: 3,
+            offset: 250,
+        });
+        for (figure, moment, start) in [
+            ("rollout", None, "v1.rollout.AA."),
+            ("rollout", paused, "v2.rollout.AA.3-250."),
+            ("request-path", None, "v2.request-path.AA."),
+        ] {
+            let body = "AA".into();
+            let link = Link {
+                figure,
+                body,
+                moment,
+            };
+            let text = link.to_string();
+            assert!(text.starts_with(start), "{text}");
+            assert_eq!(decode(&text), Ok(link));
+        }
     }
 
     #[test]
@@ -171,6 +278,10 @@ mod tests {
             Err(LinkError::ChecksumMismatch)
         );
         assert_eq!(
+            decode(&encode("volumes", "AA.soon")),
+            Err(LinkError::InvalidState)
+        );
+        assert_eq!(
             decode(&encode("volumes", &"A".repeat(MAX_LEN))),
             Err(LinkError::TooLong)
         );
@@ -198,7 +309,7 @@ mod tests {
     fn a_huge_length_prefix_is_rejected() {
         let link = create("volumes", &u32::MAX);
         assert_eq!(
-            read::<Vec<String>>(body(&link)),
+            read::<Vec<String>>(&body(&link)),
             Err(LinkError::InvalidState)
         );
     }

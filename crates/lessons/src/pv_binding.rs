@@ -208,9 +208,9 @@ mod tests {
         }
         for count in 0..=actions.len() {
             let link = Scene::Full.permalink(&actions[..count]);
-            let (figure, body) = permalink::decode(&link).expect("the permalink is valid");
+            let link = permalink::decode(&link).expect("the permalink is valid");
             assert_eq!(
-                (figure, Scene::Full.parse_permalink(body)),
+                (link.figure, Scene::Full.parse_permalink(&link.body)),
                 ("pv-binding", Ok(actions[..count].to_vec())),
                 "{link}"
             );
@@ -228,7 +228,7 @@ mod tests {
         ] {
             let link = Scene::Full.permalink(&[UserAction::CheckVolume(0), action.clone()]);
             assert_eq!(
-                Scene::Full.parse_permalink(permalink::body(&link)),
+                Scene::Full.parse_permalink(&permalink::body(&link)),
                 Err(LinkError::InvalidState),
                 "{action:?}"
             );

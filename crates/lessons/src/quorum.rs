@@ -14,5 +14,5 @@ mod status;
 pub mod text;
 
 pub use examples::Preset;
-pub use plan::{Plan, SLUG};
+pub use plan::{FigureState, Plan, PreviousPlacement, SLUG};
 pub use status::{MemberStatus, WriteAvailability};

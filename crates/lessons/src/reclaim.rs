@@ -338,14 +338,14 @@ mod tests {
     #[test]
     fn a_link_round_trips_and_unknown_values_are_rejected() {
         let link = Scene::Deletion.permalink(&RELEASE);
-        let (figure, body) = permalink::decode(&link).expect("the permalink is valid");
+        let link = permalink::decode(&link).expect("the permalink is valid");
         assert_eq!(
-            (figure, parse_permalink(body)),
+            (link.figure, parse_permalink(&link.body)),
             ("reclaim", Ok(RELEASE.into()))
         );
         let unknown_action = permalink::create("reclaim", &[4_u8].as_slice());
         assert_eq!(
-            parse_permalink(permalink::body(&unknown_action)),
+            parse_permalink(&permalink::body(&unknown_action)),
             Err(LinkError::InvalidState)
         );
     }

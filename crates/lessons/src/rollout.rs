@@ -176,7 +176,7 @@ mod tests {
         for frame in 0..=count {
             let state = FigureState { scenario, frame };
             assert_eq!(
-                FigureState::parse_permalink(permalink::body(&state.permalink())),
+                FigureState::parse_permalink(&permalink::body(&state.permalink())),
                 (frame < count)
                     .then_some(state)
                     .ok_or(LinkError::InvalidState)

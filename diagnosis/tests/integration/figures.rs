@@ -5,7 +5,7 @@ use tsunagu_figures::{self as figures, terminal};
 use tsunagu_lessons::late_binding::Scenario as _;
 use tsunagu_lessons::late_binding::steps::{GuideRun, Omission};
 use tsunagu_lessons::pv_binding::static_provisioning::Field;
-use tsunagu_lessons::quorum::{Plan, Preset};
+use tsunagu_lessons::quorum::{self, Plan, Preset};
 use tsunagu_lessons::rollout::{FigureState, Scenario, Setup, Target};
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Scene, Session, Settings, UserAction};
 use tsunagu_lessons::{node_failure, outage, permalink, pv_binding, reclaim};
@@ -27,8 +27,8 @@ fn cause_of(output: &str) -> Option<Cause> {
     diagnostics.items.first().map(|diagnostic| diagnostic.cause)
 }
 
-fn body(code: &str) -> &str {
-    permalink::decode(code).unwrap().1
+fn body(code: &str) -> String {
+    permalink::decode(code).unwrap().body
 }
 
 fn output(code: &str) -> Option<String> {
@@ -151,7 +151,7 @@ fn fix_for_a_bare_pod_deletes_it_instead_of_scaling_down() {
 #[test]
 fn volumes_is_diagnosed_at_every_step() {
     for HintStep { code, outcome } in (figures::volumes::FIGURE.hints)("") {
-        let session = Session::parse_permalink(Scene::Full, body(&code)).unwrap();
+        let session = Session::parse_permalink(Scene::Full, &body(&code)).unwrap();
         let expected = match outcome {
             "attached-elsewhere" => Cause::HeldByRunningPod,
             "zone-mismatch" => Cause::ZoneConflict,
@@ -165,7 +165,7 @@ fn volumes_is_diagnosed_at_every_step() {
 #[test]
 fn only_the_rollout_deadlock_is_diagnosed_as_held_by_a_running_pod() {
     for HintStep { code, .. } in (figures::rollout::FIGURE.hints)("") {
-        let state = FigureState::parse_permalink(body(&code)).unwrap();
+        let state = FigureState::parse_permalink(&body(&code)).unwrap();
         let run = state.scenario.simulate(TimingCase::Typical);
         let cause = cause(&code);
         assert_eq!(
@@ -200,7 +200,7 @@ fn node_failure_is_diagnosed_as_an_unreachable_node() {
     for HintStep { code, .. } in (figures::node_failure::FAILOVER.hints)("") {
         // One minute before the fix.
         let state = node_failure::Scene::Failover
-            .parse_permalink(body(&code))
+            .parse_permalink(&body(&code))
             .unwrap();
         let code = node_failure::Scene::Full.permalink(node_failure::FigureState {
             elapsed: Millis::minutes(9),
@@ -214,7 +214,7 @@ fn node_failure_is_diagnosed_as_an_unreachable_node() {
 fn reclaim_is_diagnosed_while_it_has_a_pvc_a_pod_or_a_released_pv() {
     let figures = [figures::reclaim::FIGURE, figures::reclaim::REBIND];
     for HintStep { code, outcome } in figures.iter().flat_map(|figure| (figure.hints)("")) {
-        let world = reclaim::replay(&reclaim::parse_permalink(body(&code)).unwrap());
+        let world = reclaim::replay(&reclaim::parse_permalink(&body(&code)).unwrap());
         let has_objects =
             reclaim::current_claim(&world).is_some() || reclaim::current_pod(&world).is_some();
         let expected = match outcome {
@@ -238,14 +238,14 @@ fn quorum_is_diagnosed_as_lost_quorum_exactly_when_there_is_no_leader() {
         let fail_all = Command::Fail(preset.placement().domain_ids());
         for failure in [None, Some(&fail_all)] {
             let start = Plan::from_preset(preset).permalink(failure);
-            steps.extend((figures::quorum::FIGURE.hints)(body(&start)));
+            steps.extend((figures::quorum::FIGURE.hints)(&body(&start)));
         }
     }
     for HintStep { code, .. } in steps {
-        let (plan, commands) = Plan::parse_permalink(body(&code)).unwrap();
+        let state = quorum::FigureState::parse_permalink(&body(&code)).unwrap();
         assert_eq!(
             cause(&code) == Some(Cause::QuorumLost),
-            plan.replay(commands).now().leader().is_none(),
+            state.replay().now().leader().is_none(),
             "{code}"
         );
     }

@@ -97,6 +97,7 @@ impl Mount {
             full,
             on_event,
             on_show: Callback::noop(),
+            on_link: Callback::noop(),
         };
         self.app.update(RootProps {
             figure: Some(figure),

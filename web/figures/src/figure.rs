@@ -43,7 +43,7 @@ pub(crate) use state::{Action, Context, Playback, State, View};
 use serde::Serialize;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::text::{invalid_link, unknown_figure};
-use tsunagu_lessons::permalink::{self, LinkError};
+use tsunagu_lessons::permalink::{self, Link, LinkError, Moment};
 use yew::prelude::*;
 
 /// An interactive figure that fits on one screen.
@@ -120,8 +120,10 @@ pub struct FigureProps {
     /// The permalink body to start from. An empty string gives the initial state.
     #[prop_or_default]
     pub state: AttrValue,
-    /// Whether to show the undo, redo and permalink controls. A small figure, which teaches a
-    /// single idea, never shows them.
+    /// The moment at which the clock of that state is paused.
+    #[prop_or_default]
+    pub moment: Option<Moment>,
+    /// Whether to show the undo, redo and permalink controls that the figure has.
     #[prop_or(true)]
     pub full: bool,
     /// Whether the reader's discoveries survive a reload.
@@ -134,6 +136,10 @@ pub struct FigureProps {
     /// playback.
     #[prop_or_default]
     pub on_show: Callback<AttrValue>,
+    /// Called with the permalink code of the toolbar whenever it changes. That is the displayed
+    /// moment or, during playback, the result.
+    #[prop_or_default]
+    pub on_link: Callback<AttrValue>,
 }
 
 /// An event that a figure reports to its host.
@@ -205,6 +211,9 @@ pub struct FigureViewProps {
     /// Called with the permalink code of the displayed state whenever it changes.
     #[prop_or_default]
     pub on_show: Callback<AttrValue>,
+    /// See [`FigureProps::on_link`].
+    #[prop_or_default]
+    pub on_link: Callback<AttrValue>,
 }
 
 /// Renders a figure by slug or from a permalink. If either is invalid, shows a notice and starts
@@ -219,6 +228,7 @@ pub fn FigureView(props: &FigureViewProps) -> Html {
         full,
         on_event,
         on_show,
+        on_link,
     } = props.clone();
     let resolved = use_memo((figures, slug, state), |(figures, slug, state)| {
         ResolvedFigure::new(figures, slug, state)
@@ -237,13 +247,18 @@ pub fn FigureView(props: &FigureViewProps) -> Html {
     let figure = (resolved.figure.view)(FigureProps {
         lang,
         state: resolved.body.clone(),
+        moment: resolved.moment,
         full,
         saves_progress: true,
         on_event,
         on_show,
+        on_link,
     });
     // A figure reads its state only when it is mounted, so the key must change with the state.
-    let key = format!("{} {}", resolved.figure.slug, resolved.body);
+    let key = format!(
+        "{} {} {:?}",
+        resolved.figure.slug, resolved.body, resolved.moment
+    );
     html! {
         <div class="figure-container" lang={lang.tag()}>
             if let Some(notice) = notice {
@@ -259,6 +274,7 @@ pub fn FigureView(props: &FigureViewProps) -> Html {
 struct ResolvedFigure {
     figure: Figure,
     body: AttrValue,
+    moment: Option<Moment>,
     error: Option<OpenError>,
 }
 
@@ -283,6 +299,7 @@ impl ResolvedFigure {
         let from_start = |figure, error| ResolvedFigure {
             figure,
             body: AttrValue::default(),
+            moment: None,
             error,
         };
         let find = |name: &str| figures.iter().copied().find(|figure| figure.slug == name);
@@ -295,17 +312,22 @@ impl ResolvedFigure {
             return from_start(fallback, error);
         }
 
-        let (name, body) = match permalink::decode(state) {
-            Ok(parts) => parts,
+        let Link {
+            figure: name,
+            body,
+            moment,
+        } = match permalink::decode(state) {
+            Ok(link) => link,
             Err(error) => return from_start(fallback, Some(OpenError::InvalidLink(error))),
         };
         let Some(figure) = find(name) else {
             return from_start(fallback, Some(OpenError::UnknownFigure(name.to_owned())));
         };
-        match (figure.validate)(body) {
+        match (figure.validate)(&body) {
             Ok(()) => ResolvedFigure {
                 figure,
-                body: body.to_owned().into(),
+                body: body.into(),
+                moment,
                 error: None,
             },
             Err(error) => from_start(figure, Some(OpenError::InvalidLink(error))),

@@ -179,14 +179,19 @@ fn dashboard(status: &Status, lang: Lang) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::figure::Demo;
     use crate::figure::testing::explore;
     use tsunagu_lessons::outage::inquiry::PATH;
 
     #[test]
     fn the_hints_work_in_every_state() {
-        let clicks = [&Shop::ALL.map(Click::Order)[..], &PATH.map(Click::Inspect)].concat();
-        explore(Inquiry::default(), &clicks, |inquiry| {
-            Vec::from_iter(clicks.iter().map(|&click| inquiry.has_tried(click)))
-        });
+        let orders = Shop::ALL.map(Click::Order);
+        let clicks = [&orders[..], &PATH.map(Click::Inspect)].concat();
+        let tried =
+            |inquiry: &Inquiry| Vec::from_iter(clicks.iter().map(|&it| inquiry.has_tried(it)));
+        explore(Inquiry::default(), &orders, tried);
+        // The parts are drawn only after both orders.
+        let ordered = Demo::after(Inquiry::default(), orders).state.clone();
+        explore(ordered, &clicks, tried);
     }
 }

@@ -24,7 +24,9 @@ use tsunagu_i18n::Lang;
 use tsunagu_lessons::Verdict;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::text::{self as messages, Discovery, HintText, Label};
-use tsunagu_lessons::quorum::{Plan, Preset, SLUG, WriteAvailability};
+use tsunagu_lessons::quorum::{
+    FigureState, Plan, Preset, PreviousPlacement, SLUG, WriteAvailability,
+};
 use tsunagu_model::quorum::{Command, DomainKind, Domains, World};
 use tsunagu_model::{Step, Timeline};
 use tsunagu_printer::etcd::{WRITE_TIMEOUT, unreachable_api};
@@ -67,8 +69,8 @@ enum Click {
 #[derive(Clone)]
 struct Quorum {
     timeline: Timeline<World, Plan>,
-    /// The placement and the state that the reader has just switched from, if anything had failed.
-    before: Option<(Preset, World)>,
+    /// The placement that the reader has just switched from, if anything had failed there.
+    previous: Option<PreviousPlacement>,
     /// The failed domains of the placements that the reader has just switched through, by name. They
     /// are kept even if a placement lacks them, until any other action. A permalink omits them.
     failures: BTreeSet<String>,
@@ -80,7 +82,7 @@ impl Quorum {
     fn opening() -> Quorum {
         Quorum {
             timeline: Plan::from_preset(Preset::TwoSites).replay([]),
-            before: None,
+            previous: None,
             failures: BTreeSet::new(),
             tried: Vec::new(),
         }
@@ -97,7 +99,11 @@ impl Quorum {
 
     fn run(&mut self, command: Command) {
         self.timeline.apply(command);
-        if let Some(preset) = self.preset().filter(|preset| !self.tried.contains(preset)) {
+        self.mark_tried(self.preset());
+    }
+
+    fn mark_tried(&mut self, preset: Option<Preset>) {
+        if let Some(preset) = preset.filter(|preset| !self.tried.contains(preset)) {
             self.tried.push(preset);
         }
     }
@@ -117,18 +123,17 @@ impl Quorum {
         if !failed.is_empty() {
             self.run(Command::Fail(failed));
         }
-        if !previous.now().failed().is_empty() {
-            let preset = previous.start().preset();
-            self.before = preset.map(|preset| (preset, previous.now().clone()));
-        }
+        let failed = previous.now().failed();
+        let preset = previous.start().preset().filter(|_| !failed.is_empty());
+        self.previous = preset.map(|preset| PreviousPlacement { preset, failed });
     }
 
     fn verdict(&self, lang: Lang) -> Verdict {
         let world = self.world();
         if let Some(rejection) = self.timeline.last().and_then(Step::rejection) {
             messages::rejected(world, rejection, lang)
-        } else if let Some((preset, before)) = &self.before {
-            messages::verdict_after_change((*preset, before), world, lang)
+        } else if let Some(previous) = self.previous {
+            messages::verdict_after_change((previous.preset, &previous.world()), world, lang)
         } else {
             messages::verdict(world, lang)
         }
@@ -140,18 +145,28 @@ impl State for Quorum {
     type Discovery = Discovery;
 
     fn permalink(&self) -> String {
-        let commands = self.timeline.past().iter().map(|step| &step.command);
-        self.timeline.start().permalink(commands)
+        let steps = self.timeline.past().iter();
+        let state = FigureState {
+            plan: self.timeline.start().clone(),
+            commands: steps.map(|step| step.command.clone()).collect(),
+            previous: self.previous,
+        };
+        state.permalink()
     }
 
     fn restore(&self, body: &str) -> Result<Quorum, LinkError> {
-        let (plan, commands) = Plan::parse_permalink(body)?;
+        let FigureState {
+            plan,
+            commands,
+            previous,
+        } = FigureState::parse_permalink(body)?;
         let mut state = Quorum {
             timeline: plan.replay([]),
-            before: None,
+            previous,
             failures: BTreeSet::new(),
             tried: self.tried.clone(),
         };
+        state.mark_tried(previous.map(|previous| previous.preset));
         for command in commands {
             state.run(command);
         }
@@ -159,7 +174,7 @@ impl State for Quorum {
     }
 
     fn apply(&mut self, click: Click) {
-        self.before = None;
+        self.previous = None;
         match click {
             Click::Toggle(target) => {
                 self.failures.clear();
@@ -314,8 +329,8 @@ mod tests {
             let fail_all = Command::Fail(preset.placement().domain_ids());
             for failure in [None, Some(&fail_all)] {
                 let code = Plan::from_preset(preset).permalink(failure);
-                let (_, body) = permalink::decode(&code).expect("a valid link");
-                Rc::new(Demo::new(Quorum::opening(), body, 0)).follow();
+                let link = permalink::decode(&code).expect("a valid link");
+                Rc::new(Demo::new(Quorum::opening(), &link.body, 0)).follow();
             }
         }
     }
@@ -347,6 +362,11 @@ mod tests {
         assert!(state.world().leader().is_some());
         let expected = "Replayed the failure of site-a. With two sites, writes stopped.";
         assert_eq!(state.verdict(Lang::En).reason, expected);
+
+        let code = state.permalink();
+        let link = permalink::decode(&code).expect("a valid link");
+        let linked = Quorum::opening().restore(&link.body).expect("a state");
+        assert_eq!(linked.verdict(Lang::En).reason, expected);
     }
 
     #[test]

@@ -134,7 +134,7 @@ pub fn any(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
 /// # Errors
 /// If the permalink is invalid.
 pub fn observe(code: &str) -> Result<Option<Terminal>, LinkError> {
-    permalink::decode(code).and_then(|(slug, body)| any(slug, body))
+    permalink::decode(code).and_then(|link| any(link.figure, &link.body))
 }
 
 /// Returns the simulated cluster, its events, and the file that the figure draws on its first PV,
@@ -143,9 +143,11 @@ pub fn observe(code: &str) -> Result<Option<Terminal>, LinkError> {
 /// no cluster.
 #[must_use]
 pub fn storage_cluster(code: &str, lang: Lang) -> Option<(World, Vec<Event>, File)> {
-    let (slug, body) = permalink::decode(code).ok()?;
+    let link = permalink::decode(code).ok()?;
     let observers = [chapter, cluster];
-    let terminal = observers.iter().find_map(|it| it(slug, body).ok()?)?;
+    let terminal = observers
+        .iter()
+        .find_map(|it| it(link.figure, &link.body).ok()?)?;
     let (world, history) = terminal.source?;
     Some((world, history, terminal.orders.file(lang)))
 }

@@ -2,6 +2,7 @@
 //!
 //! The URL fragment holds the permalink codes of the figures that have left their initial state,
 //! separated by `&`, with the one that was used last at the end. A reload therefore restores them.
+//! After a link within the page, `start.js` puts these codes back in front of that link's target.
 //!
 //! The page's module replaces each prerendered figure with an [`Island`]. There is no hydration,
 //! since the prerendered HTML and Yew's first render look the same. Until the replacement,
@@ -14,7 +15,7 @@ use crate::panel::Panel;
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
 use std::slice;
-use tsunagu_figures::figure::{Figure, FigureEvent, FigureView};
+use tsunagu_figures::figure::{Figure, FigureView};
 use tsunagu_figures::terminal::Observe;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink;
@@ -102,14 +103,16 @@ pub fn Island(props: &IslandProps) -> Html {
         let on_ready = props.on_ready.clone();
         move |()| on_ready.emit(())
     });
-    use_effect_with(((*code).clone(), followed.1), {
-        let (code, followed) = (code.clone(), followed.clone());
+    // The code that the URL had for this figure, when it was last read or written.
+    let in_url = use_mut_ref(|| or_opening(figure, props.link.clone()));
+    use_effect_with(followed.1, {
+        let (code, followed, in_url) = (code.setter(), followed.clone(), in_url.clone());
         move |_| {
             let listener = EventListener::new(&window(), "hashchange", move |_| {
                 // Any fragment but the ID of an element determines the state of every figure.
                 let is_id = links().is_empty() && !fragment().is_empty();
-                let link = link_to(figure).unwrap_or_else(|| (figure.opening)().into());
-                if !is_id && link != *code {
+                let link = or_opening(figure, link_to(figure).unwrap_or_default());
+                if !is_id && in_url.replace(link.clone()) != link {
                     code.set(code_after(figure, &link));
                     followed.set((link, followed.1 + 1));
                 }
@@ -117,17 +120,16 @@ pub fn Island(props: &IslandProps) -> Html {
             move || drop(listener)
         }
     });
-    let on_event = use_callback((), move |event, ()| {
-        if let FigureEvent::Step { state, .. } = event {
-            store(figure, &state);
-        }
+    let on_link = use_callback((), move |link: AttrValue, ()| {
+        store(figure, &link);
+        in_url.replace(link);
     });
 
     let on_show = use_callback(code.setter(), |shown, code| code.set(shown));
     let (state, key) = (*followed).clone();
     html! {
         <>
-            <FigureView {key} figures={slice::from_ref(figure)} slug={figure.slug} {state} {lang} {on_event} {on_show} />
+            <FigureView {key} figures={slice::from_ref(figure)} slug={figure.slug} {state} {lang} {on_link} {on_show} />
             <div key="panel" class="panel">
                 if let Some(observe) = observe {
                     <Panel {observe} code={(*code).clone()} {lang} />
@@ -140,7 +142,7 @@ pub fn Island(props: &IslandProps) -> Html {
 /// Returns the permalink code of the state that a figure shows after following a link.
 fn code_after(figure: &Figure, link: &AttrValue) -> AttrValue {
     match permalink::decode(link) {
-        Ok((slug, body)) if slug == figure.slug && (figure.validate)(body).is_ok() => link.clone(),
+        Ok(it) if it.figure == figure.slug && (figure.validate)(&it.body).is_ok() => link.clone(),
         _ => (figure.opening)().into(),
     }
 }
@@ -164,9 +166,18 @@ fn link_to(figure: &Figure) -> Option<AttrValue> {
     let own = links()
         .into_iter()
         .filter(|(owner, _)| owner == figure.slug);
-    let link =
-        own.max_by_key(|(_, code)| permalink::decode(code).is_ok_and(|it| it.0 == figure.slug));
+    let link = own
+        .max_by_key(|(_, code)| permalink::decode(code).is_ok_and(|it| it.figure == figure.slug));
     link.map(|(_, code)| code.into())
+}
+
+/// Returns `link` or, if that is empty, the code of the figure's opening state.
+fn or_opening(figure: &Figure, link: AttrValue) -> AttrValue {
+    if link.is_empty() {
+        (figure.opening)().into()
+    } else {
+        link
+    }
 }
 
 /// Writes the state of a figure to the URL, without adding a history entry.

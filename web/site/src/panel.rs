@@ -34,8 +34,9 @@ pub(crate) fn Panel(props: &PanelProps) -> Html {
     let PanelProps { observe, lang, .. } = *props;
     let last = use_mut_ref(|| None::<Rc<Terminal>>);
     let terminals = use_memo(props.code.clone(), |code| {
-        let (slug, body) = permalink::decode(code).ok()?;
-        let terminal = Rc::new(observe(slug, body).ok()?.filter(|it| !it.is_in_figure)?);
+        let link = permalink::decode(code).ok()?;
+        let terminal = observe(link.figure, &link.body).ok()?;
+        let terminal = Rc::new(terminal.filter(|it| !it.is_in_figure)?);
         let previous = last.replace(Some(terminal.clone()));
         Some((previous.unwrap_or_else(|| terminal.clone()), terminal))
     });

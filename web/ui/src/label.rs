@@ -11,6 +11,7 @@ texts! {
         Redo: "やり直す", "Redo";
         NothingToUndo: "元に戻せる操作はない。", "There is nothing to undo.";
         NothingToRedo: "やり直せる操作はない。", "There is nothing to redo.";
+        TooManySteps: "操作の数が上限に達した。「リセット」で最初から始められる。", "This figure has reached its limit of steps. “Reset” starts again.";
         Copy: "コピー", "Copy";
         CopyLink: "リンクをコピー", "Copy link";
         Copied: "コピー済み", "Copied";

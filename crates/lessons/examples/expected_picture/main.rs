@@ -54,7 +54,8 @@ fn main() -> Result<(), Box<dyn Error>> {
 }
 
 fn expected_picture(link: &str) -> Result<Expected, LinkError> {
-    let (figure, body) = permalink::decode(link)?;
+    let link = permalink::decode(link)?;
+    let (figure, body) = (link.figure, &*link.body);
     if let Some(scene) = lessons::node_failure::Scene::from_slug(figure) {
         return node_failure::expected(scene, body);
     }

@@ -4,7 +4,7 @@
 
 use crate::Expected;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::quorum::Plan;
+use tsunagu_lessons::quorum::FigureState;
 use tsunagu_lessons::quorum::majority::SingleFailure;
 use tsunagu_lessons::quorum::partition::{self, Outcome, Partition, Stage};
 use tsunagu_lessons::quorum::placement::Layout;
@@ -12,8 +12,7 @@ use tsunagu_lessons::quorum::slow_vpn::SlowVpn;
 use tsunagu_model::quorum::{DomainKind, Domains, LinkMargin, VoteCount, World};
 
 pub(crate) fn quorum(body: &str) -> Result<Expected, LinkError> {
-    let (plan, commands) = Plan::parse_permalink(body)?;
-    let timeline = plan.replay(commands);
+    let timeline = FigureState::parse_permalink(body)?.replay();
     let world = timeline.now();
     let placement = world.placement();
 

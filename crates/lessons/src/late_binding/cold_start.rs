@@ -140,7 +140,7 @@ mod tests {
 
     fn parse(seconds: &[u64]) -> Result<Comparison, LinkError> {
         let link = permalink::create(SLUG, &arrivals(seconds));
-        Comparison::parse_permalink(permalink::body(&link))
+        Comparison::parse_permalink(&permalink::body(&link))
     }
 
     #[test]
@@ -148,7 +148,7 @@ mod tests {
         let comparison = Comparison::new(&arrivals(&[0, 1, 1, 20]));
         let link = comparison.permalink();
         assert_eq!(
-            Comparison::parse_permalink(permalink::body(&link)),
+            Comparison::parse_permalink(&permalink::body(&link)),
             Ok(comparison)
         );
     }

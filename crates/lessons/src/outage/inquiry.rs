@@ -152,7 +152,7 @@ mod tests {
     #[test]
     fn a_link_cannot_inspect_a_part_that_is_not_drawn() {
         let parse = |clicks: &[Click]| {
-            Inquiry::parse_permalink(permalink::body(&permalink::create(SLUG, &clicks))).is_ok()
+            Inquiry::parse_permalink(&permalink::body(&permalink::create(SLUG, &clicks))).is_ok()
         };
         let [first, second] = Shop::ALL.map(Click::Order);
         assert!(parse(&[first, second, Click::Inspect(Part::Vpn)]));

@@ -25,8 +25,6 @@ pub const TICK: Millis = Millis(600);
 const FINAL_TICKS: u64 = 25;
 /// How far ahead a click is simulated. It is longer than Kubernetes takes to replace a pod.
 const HORIZON: Millis = Millis::minutes(10);
-/// The most clicks that a link may have. It bounds the work of opening one.
-const MAX_LINK_CLICKS: usize = 500;
 
 /// A click on a part, which switches it off or on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -176,13 +174,10 @@ impl Run {
     /// Decodes the [body of a permalink](crate::permalink).
     ///
     /// # Errors
-    /// [`LinkError::InvalidState`] if the body is malformed, has more than 500 clicks, or has a click
-    /// on a tick that does not exist.
+    /// [`LinkError::InvalidState`] if the body is malformed, or has a click on a tick that does not
+    /// exist.
     pub fn parse_permalink(body: &str) -> Result<Run, LinkError> {
         let clicks: Vec<Click> = permalink::read(body)?;
-        if clicks.len() > MAX_LINK_CLICKS {
-            return Err(LinkError::InvalidState);
-        }
         let mut run = Run::default();
         for click in clicks {
             if click.tick >= run.ticks.len() {
@@ -325,16 +320,15 @@ mod tests {
     #[test]
     fn a_link_opens_the_same_state() {
         let run = Run::after(&[M1, NodeB1, Vpn]);
-        let parsed = Run::parse_permalink(permalink::body(&run.permalink()));
+        let parsed = Run::parse_permalink(&permalink::body(&run.permalink()));
         assert_eq!(parsed.map(|it| it.ticks), Ok(run.ticks));
     }
 
     #[test]
-    fn a_link_with_an_impossible_tick_or_too_many_clicks_is_invalid() {
-        for (tick, count) in [(FINAL_TICKS as usize, 1), (0, MAX_LINK_CLICKS + 1)] {
-            let link = permalink::create(SLUG, &alloc::vec![Click { part: M1, tick }; count]);
-            let parsed = Run::parse_permalink(permalink::body(&link));
-            assert_eq!(parsed.err(), Some(LinkError::InvalidState));
-        }
+    fn a_link_with_an_impossible_tick_is_invalid() {
+        let tick = FINAL_TICKS as usize;
+        let link = permalink::create(SLUG, &alloc::vec![Click { part: M1, tick }]);
+        let parsed = Run::parse_permalink(&permalink::body(&link));
+        assert_eq!(parsed.err(), Some(LinkError::InvalidState));
     }
 }

@@ -12,8 +12,8 @@ texts! {
             "リンクの形式が正しくないため、初期状態から始める。",
             "This is not a Tsunagu link, so the figure was reset.";
         UnsupportedVersion:
-            "リンクはバージョン {number} で、対応しているのは 1 のみ。初期状態から始める。",
-            "The link uses version {number}, but only version 1 is supported, so the figure was reset.";
+            "リンクは新しい Tsunagu（形式 {number}）で作られている。初期状態から始める。",
+            "The link is from a newer Tsunagu (format version {number}), so the figure was reset.";
         TooLong:
             "リンクが {number} バイトを超えているため、初期状態から始める。",
             "The link is longer than {number} bytes, so the figure was reset.";

@@ -93,7 +93,7 @@ mod tests {
     #[test]
     fn a_link_to_an_unknown_domain_is_rejected() {
         let parse =
-            |index| SingleFailure::parse_permalink(permalink::body(&failure(index).permalink()));
+            |index| SingleFailure::parse_permalink(&permalink::body(&failure(index).permalink()));
         assert_eq!(parse(5), Ok(failure(5)));
         assert_eq!(parse(6), Err(LinkError::InvalidState));
     }

@@ -440,6 +440,9 @@ mod tests {
             Seek(Stage::Cut),
         ];
         let link = permalink(&clicks);
-        assert_eq!(parse_permalink(permalink::body(&link)), Ok(clicks.to_vec()));
+        assert_eq!(
+            parse_permalink(&permalink::body(&link)),
+            Ok(clicks.to_vec())
+        );
     }
 }

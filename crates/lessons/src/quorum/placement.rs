@@ -302,6 +302,6 @@ mod tests {
     fn a_layout_round_trips_through_a_link() {
         let layout = Layout::default().with_fourth(FourthMember::Learner);
         let link = layout.permalink();
-        assert_eq!(Layout::parse_permalink(permalink::body(&link)), Ok(layout));
+        assert_eq!(Layout::parse_permalink(&permalink::body(&link)), Ok(layout));
     }
 }

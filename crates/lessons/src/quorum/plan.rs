@@ -6,12 +6,64 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use tsunagu_model::quorum::{
-    Command, Domain, Link, Member, MemberId, Placement, Rejection, Settings, World,
+    Command, Domain, Domains, Link, Member, MemberId, Placement, Rejection, Settings, World,
 };
 use tsunagu_model::{Start, Timeline};
 
 /// The figure's name in permalinks.
 pub const SLUG: &str = "quorum";
+
+/// What a link to the figure contains.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FigureState {
+    /// The initial state.
+    pub plan: Plan,
+    /// The commands to replay on it.
+    pub commands: Vec<Command>,
+    /// The placement that the reader has just switched from, if anything had failed there.
+    pub previous: Option<PreviousPlacement>,
+}
+
+impl FigureState {
+    /// Returns a link to this state.
+    #[must_use]
+    pub fn permalink(&self) -> String {
+        permalink::create(SLUG, self)
+    }
+
+    /// Decodes the [body of a permalink](crate::permalink).
+    ///
+    /// # Errors
+    /// [`LinkError::InvalidState`] if the body is malformed, or the placement, timers or leader are
+    /// invalid.
+    pub fn parse_permalink(body: &str) -> Result<FigureState, LinkError> {
+        permalink::read(body)
+    }
+
+    /// Returns the cluster after the commands, with their history.
+    #[must_use]
+    pub fn replay(self) -> Timeline<World, Plan> {
+        self.plan.replay(self.commands)
+    }
+}
+
+/// A placement and its failures, with which the figure compares the current placement.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PreviousPlacement {
+    /// The placement.
+    pub preset: Preset,
+    /// Its failed domains.
+    pub failed: Domains,
+}
+
+impl PreviousPlacement {
+    /// Returns the cluster after those failures.
+    #[must_use]
+    pub fn world(self) -> World {
+        let timeline = Plan::from_preset(self.preset).replay([Command::Fail(self.failed)]);
+        timeline.now().clone()
+    }
+}
 
 /// The initial state of the figure: a placement, the etcd settings and the first leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -72,35 +124,29 @@ impl Plan {
         &self.placement
     }
 
-    /// Returns a link to the state after `commands`. This never fails, but a link that is too long
-    /// is rejected when it is decoded.
+    /// Returns a link to the state after `commands`.
     ///
     /// ```
     /// use tsunagu_lessons::permalink;
-    /// use tsunagu_lessons::quorum::{Plan, Preset};
+    /// use tsunagu_lessons::quorum::{FigureState, Plan, Preset};
     /// use tsunagu_model::quorum::{Command, Domains};
     ///
     /// let plan = Plan::from_preset(Preset::TwoSites);
     /// let vpn = plan.placement().domain_named("vpn").expect("the domain exists");
     /// let commands = [Command::Fail(Domains::singleton(vpn))];
     /// let link = plan.permalink(&commands);
-    /// let (_, body) = permalink::decode(&link).expect("a valid link");
-    /// assert_eq!(Plan::parse_permalink(body), Ok((plan, commands.to_vec())));
+    /// let state = FigureState::parse_permalink(&permalink::decode(&link)?.body)?;
+    /// assert_eq!((state.plan, state.commands), (plan, commands.to_vec()));
+    /// # Ok::<(), permalink::LinkError>(())
     /// ```
     #[must_use]
     pub fn permalink<'c>(&self, commands: impl IntoIterator<Item = &'c Command>) -> String {
-        let commands: Vec<Command> = commands.into_iter().cloned().collect();
-        permalink::create(SLUG, &(self.clone(), commands))
-    }
-
-    /// Decodes the [body of a permalink](crate::permalink) into the initial state and the commands
-    /// to replay.
-    ///
-    /// # Errors
-    /// [`LinkError::InvalidState`] if the body is malformed, or the placement, timers or leader are
-    /// invalid.
-    pub fn parse_permalink(body: &str) -> Result<(Plan, Vec<Command>), LinkError> {
-        permalink::read(body)
+        let state = FigureState {
+            plan: self.clone(),
+            commands: commands.into_iter().cloned().collect(),
+            previous: None,
+        };
+        state.permalink()
     }
 
     /// Applies the commands to the initial state in order, and returns the resulting cluster with
@@ -252,10 +298,10 @@ mod tests {
                 .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte)),
             "{link}"
         );
-        let (figure, body) = permalink::decode(&link).expect("a valid link");
-        assert_eq!(figure, SLUG);
+        let link = permalink::decode(&link).expect("a valid link");
+        assert_eq!(link.figure, SLUG);
         assert_eq!(
-            Plan::parse_permalink(body),
+            FigureState::parse_permalink(&link.body).map(|state| (state.plan, state.commands)),
             Ok((plan.clone(), commands.to_vec()))
         );
     }
@@ -263,8 +309,8 @@ mod tests {
     #[test]
     fn invalid_plans_are_rejected() {
         let read = |plan: EncodedPlan, commands: &[Command]| {
-            let link = permalink::create(SLUG, &(plan, commands));
-            Plan::parse_permalink(permalink::body(&link)).err()
+            let link = permalink::create(SLUG, &(plan, commands, None::<PreviousPlacement>));
+            FigureState::parse_permalink(&permalink::body(&link)).err()
         };
         let valid = || EncodedPlan::from(Plan::from_preset(Preset::TwoSites));
         let invalid = Some(LinkError::InvalidState);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use tsunagu_lessons::permalink;
-use tsunagu_lessons::quorum::{Plan, Preset, SLUG};
+use tsunagu_lessons::quorum::{FigureState, Plan, Preset, SLUG};
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{
     Command, DomainKind, Domains, Event, MemberId, Members, Settings, World,
@@ -200,9 +200,9 @@ fn link_round_trips_the_history() {
         let link = timeline
             .start()
             .permalink(timeline.past().iter().map(|step| &step.command));
-        let (figure, body) = permalink::decode(&link).unwrap();
-        let (decoded, commands) = Plan::parse_permalink(body).unwrap();
-        assert_eq!((figure, decoded.preset()), (SLUG, Some(preset)));
-        assert_eq!(decoded.replay(commands), timeline);
+        let link = permalink::decode(&link).unwrap();
+        let decoded = FigureState::parse_permalink(&link.body).unwrap();
+        assert_eq!((link.figure, decoded.plan.preset()), (SLUG, Some(preset)));
+        assert_eq!(decoded.replay(), timeline);
     }
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use tsunagu_figures::quorum::{ClickTarget, FailurePicture};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink;
-use tsunagu_lessons::quorum::Plan;
+use tsunagu_lessons::quorum::FigureState;
 use tsunagu_site::paths;
 use tsunagu_why::Resolution;
 use yew::prelude::*;
@@ -34,8 +34,8 @@ pub(super) fn Members(props: &MembersProps) -> Html {
         resolution,
     } = props;
     let lang = *lang;
-    let Ok((plan, commands)) =
-        permalink::decode(code).and_then(|(_, body)| Plan::parse_permalink(body))
+    let Ok(FigureState { plan, commands, .. }) =
+        permalink::decode(code).and_then(|link| FigureState::parse_permalink(&link.body))
     else {
         return Html::default();
     };

@@ -172,10 +172,9 @@ mod tests {
         let votes = |text: &str| {
             let observed = read(text);
             let code = quorum_permalink(&observed, &diagnose_all(&observed, Lang::En).items[0])?;
-            let (_, body) = tsunagu_lessons::permalink::decode(&code).expect("a valid link");
-            let (plan, commands) =
-                tsunagu_lessons::quorum::Plan::parse_permalink(body).expect("a valid link");
-            let votes = plan.replay(commands).now().votes();
+            let link = tsunagu_lessons::permalink::decode(&code).expect("a valid link");
+            let state = tsunagu_lessons::quorum::FigureState::parse_permalink(&link.body);
+            let votes = state.expect("a valid link").replay().now().votes();
             Some((votes.connected.len(), votes.total))
         };
         let down = |name| {

@@ -6,7 +6,7 @@ use tsunagu_lessons::volumes::{NODE_A, NODE_B, Scene, Session, Settings, UserAct
 use tsunagu_model::Model;
 use wasm_bindgen_test::wasm_bindgen_test;
 
-/// The same link is pinned for the host in `crates/lessons/tests/integration/permalinks.rs`.
+/// The same link is pinned for the host in `tests/stored/samples.jsonl`.
 const LINK: &str = "v1.volumes.AAAAAAIAAAEA.c1d34d";
 
 #[wasm_bindgen_test]
@@ -33,7 +33,7 @@ fn permalinks_are_the_same_as_on_the_host() {
     let link = Session::replay(Scene::Full, Settings::default(), actions).permalink();
     assert_eq!(link, LINK);
     assert_eq!(
-        permalink::decode(&link).map(|(figure, _)| figure),
+        permalink::decode(&link).map(|link| link.figure),
         Ok("volumes")
     );
 }

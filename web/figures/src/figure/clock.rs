@@ -10,6 +10,7 @@
 //! too.
 
 use std::ops::Range;
+use tsunagu_lessons::permalink::Moment;
 use tsunagu_model::time::Millis;
 
 /// One *beat*: the playback time between two lines that a pod writes to its file, in milliseconds.
@@ -95,6 +96,22 @@ impl Clock {
 
     pub(super) const fn position(&self) -> u32 {
         self.position
+    }
+
+    /// Returns the position as a link stores it.
+    pub(super) fn moment(&self) -> Moment {
+        let event = self.event();
+        let offset = self.position - self.span(event).start;
+        Moment { event, offset }
+    }
+
+    /// Returns the position of a moment. A moment from a link may lie beyond its event or the end.
+    pub(super) fn position_at(&self, Moment { event, offset }: Moment) -> u32 {
+        if event > self.last_event() {
+            return self.length();
+        }
+        let span = self.span(event);
+        span.start.saturating_add(offset).min(span.end)
     }
 
     /// Returns the position of the first event that is not before `time`.

@@ -12,8 +12,13 @@
 //! the figure opens in a state that shows one. Otherwise there is no hint, so a reader who keeps
 //! exploring is not asked to reset again.
 //!
+//! A click is refused if its result would not fit into a link, so every state can be shared.
+//!
 //! The [parent module](super) defines *step*, *playback*, *takeaway*, and a permalink's *code* and
 //! *body*.
+
+#[cfg(test)]
+mod tests;
 
 use super::clock::Clock;
 use super::hint::Hint;
@@ -22,6 +27,7 @@ use super::state::{Action, Playback, State, Tool};
 use std::mem::discriminant;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink::{self, Link, Moment};
 use tsunagu_ui::Label;
 use yew::prelude::*;
 
@@ -47,8 +53,7 @@ pub(crate) struct Demo<S: State> {
     pub(super) run: usize,
     /// The number of times that the reader has used a control, not counting the playback controls.
     pub(super) actions: usize,
-    /// The message to announce if the last action was Undo or Redo, and there was no step to undo
-    /// or redo.
+    /// Why the last action had no effect, if it was refused or had no step to undo or redo.
     pub(super) no_effect: Option<Label>,
     /// The last step, if it was a click.
     last_click: Option<S::Click>,
@@ -98,6 +103,33 @@ impl<S: State> Demo<S> {
         demo
     }
 
+    /// Pauses the clock at the moment of a link. Before the result, that also holds back the hint.
+    pub(super) fn paused_at(mut self, moment: Option<Moment>) -> Demo<S> {
+        if let Some(moment) = moment {
+            self.is_result_pending = self.clock.is_some();
+            self.play(Playback::PauseAt(moment));
+        }
+        self
+    }
+
+    /// Returns the permalink code of what the reader sees, or of the result while that is playing.
+    pub(super) fn link(&self) -> AttrValue {
+        match self.clock {
+            Some(_) if !self.is_playing => self.link_to_moment(),
+            _ => self.code.clone(),
+        }
+    }
+
+    /// Returns the permalink code of the state that is drawn, with the position of its clock.
+    pub(super) fn link_to_moment(&self) -> AttrValue {
+        let code = self.state.permalink();
+        let moved = (self.clock.as_ref()).filter(|_| self.clock != self.state.clock());
+        match (moved.map(Clock::moment), permalink::decode(&code)) {
+            (moment @ Some(_), Ok(link)) => Link { moment, ..link }.to_string().into(),
+            _ => code.into(),
+        }
+    }
+
     /// Returns the number of steps that can be undone.
     pub(crate) fn steps(&self) -> usize {
         self.past.len()
@@ -137,6 +169,12 @@ impl<S: State> Demo<S> {
     /// Returns the next action toward the [`goal`](Demo::goal) and the text of its hint, or `None`
     /// if there is no goal, or if playback has yet to show the result of the last step.
     pub(crate) fn hint(&self, lang: Lang) -> Option<(Action<S::Click>, String)> {
+        if self.no_effect == Some(Label::TooManySteps) {
+            return Some((
+                Action::Tool(Tool::Reset),
+                Label::TooManySteps.text(lang).into(),
+            ));
+        }
         let (_, hint) = self.goal(lang).filter(|_| !self.is_result_pending)?;
         Some((hint.action, hint.text))
     }
@@ -144,7 +182,7 @@ impl<S: State> Demo<S> {
     /// Returns whether to show the takeaway. It waits for playback, so that it does not reveal the
     /// result early.
     pub(super) fn shows_takeaway(&self) -> bool {
-        self.is_complete() && !self.is_result_pending
+        self.is_complete() && !self.is_result_pending && self.no_effect != Some(Label::TooManySteps)
     }
 
     /// Returns the animations to play, and how many milliseconds of them have already passed.
@@ -190,6 +228,7 @@ impl<S: State> Demo<S> {
             Playback::Play if clock.is_over() => (0, true),
             Playback::Play => (now, true),
             Playback::Pause => (now, false),
+            Playback::PauseAt(moment) => (clock.position_at(moment), false),
             Playback::Advance(elapsed) => (now + elapsed, self.is_playing),
             Playback::Next if clock.is_over() => (0, false),
             Playback::Next => (clock.span(event).end, self.is_playing),
@@ -212,14 +251,13 @@ impl<S: State> Demo<S> {
     fn without_effect(mut self, reason: Label) -> Rc<Self> {
         self.no_effect = Some(reason);
         self.actions += 1;
+        self.run += 1;
+        self.last_click = None;
         Rc::new(self)
     }
 
     fn restore(&mut self, code: &str) {
-        // Skip `permalink::decode`: the figure created this code itself, and the code may exceed
-        // the maximum length of a link.
-        let body = code.split('.').nth(2).unwrap_or_default();
-        if let Ok(state) = self.state.restore(body) {
+        if let Ok(state) = permalink::decode(code).and_then(|link| self.state.restore(&link.body)) {
             self.state = state;
         }
     }
@@ -230,10 +268,12 @@ impl<S: State> Reducible for Demo<S> {
 
     fn reduce(self: Rc<Self>, action: Self::Action) -> Rc<Self> {
         let mut demo = Demo::clone(&self);
-        demo.no_effect = None;
         let (mut is_new_step, mut last_click) = (false, None);
         match action {
             Action::Playback(playback) => {
+                // The limit stays in view while a running figure goes on.
+                demo.no_effect
+                    .take_if(|reason| *reason != Label::TooManySteps);
                 return demo.play(playback).map_or(self, |()| Rc::new(demo));
             }
             Action::Click(click) => {
@@ -266,13 +306,16 @@ impl<S: State> Reducible for Demo<S> {
                 }
             }
         }
+        demo.code = demo.state.permalink().into();
+        if !permalink::fits(&demo.code) {
+            return Rc::unwrap_or_clone(self).without_effect(Label::TooManySteps);
+        }
         // The reader acted before playback reached the result of the previous step. In a live
         // figure that result never happens, so its discoveries do not count.
         if S::IS_LIVE && self.is_result_pending {
             demo.found &= self.found_earlier;
         }
         demo.found_earlier = demo.found;
-        demo.code = demo.state.permalink().into();
         let has_changed = demo.code != self.code;
         demo.is_step_open = !is_new_step || has_changed;
         if is_new_step && has_changed {
@@ -288,6 +331,7 @@ impl<S: State> Reducible for Demo<S> {
             has_played: false,
             run: demo.run + 1,
             actions: demo.actions + 1,
+            no_effect: None,
             last_click,
             ..demo
         })

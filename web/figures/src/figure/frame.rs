@@ -3,6 +3,7 @@
 //! The [parent module](super) defines *feedback*, *verdict* and *host*.
 
 use super::announcement::announcement;
+use super::clock::Clock;
 use super::demo::Demo;
 use super::drag::use_drag;
 use super::feedback::use_feedback_in_view;
@@ -64,6 +65,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             &props.host.state,
             found.unwrap_or(0),
         )
+        .paused_at(props.host.moment)
     });
     use_change(demo.found, move |&found| {
         if saves_progress {
@@ -114,11 +116,20 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             None => demo.code.clone(),
         };
         let (cues, elapsed) = demo.motion();
-        (code, demo.hint(lang), Rc::<[Cue]>::from(cues), elapsed)
+        (
+            code,
+            demo.link(),
+            demo.hint(lang),
+            Rc::<[Cue]>::from(cues),
+            elapsed,
+        )
     });
-    let (code, hint, cues, elapsed) = (*derived).clone();
+    let (code, link, hint, cues, elapsed) = (*derived).clone();
     let on_show = props.host.on_show.clone();
-    use_change(code.clone(), move |code| on_show.emit(code.clone()));
+    use_change(code, move |code| on_show.emit(code.clone()));
+    let on_link = props.host.on_link.clone();
+    use_change(link.clone(), move |link| on_link.emit(link.clone()));
+    let hold = use_hold(&demo);
 
     let onpointerdown = use_drag({
         let (demo, on_click) = (demo.clone(), on_click.clone());
@@ -161,7 +172,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         >
             <header class="figure-header">
                 <h2 aria-label={title}>{ with_word_breaks(title) }</h2>
-                <Toolbar {lang} {tools} {code} {suggest_reset} {onundo} {onredo} {onreset} />
+                <Toolbar {lang} {tools} code={link} {hold} {suggest_reset} {onundo} {onredo} {onreset} />
             </header>
             { view.body }
             if let Some(clock) = demo.clock.clone() {
@@ -185,6 +196,27 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         }
     }
     root
+}
+
+/// Returns a callback that pauses the figure at the moment on the screen, and returns the permalink
+/// code of that moment. It stays the same, although the moment changes in every frame.
+#[hook]
+fn use_hold<S: State>(demo: &UseReducerHandle<Demo<S>>) -> Callback<(), AttrValue> {
+    let rendered = use_mut_ref(|| demo.clone());
+    rendered.replace(demo.clone());
+    use_callback((), move |(), ()| {
+        let demo = rendered.borrow().clone();
+        let link = demo.link_to_moment();
+        if let Some(moment) = demo
+            .clock
+            .as_ref()
+            .filter(|_| demo.is_playing)
+            .map(Clock::moment)
+        {
+            demo.dispatch(Action::Playback(Playback::PauseAt(moment)));
+        }
+        link
+    })
 }
 
 /// Renders lines of a terminal. Commands, which start with `$`, have a more muted color than their

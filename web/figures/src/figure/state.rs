@@ -6,7 +6,7 @@ use super::clock::Clock;
 use super::hint::Hint;
 use super::motion::Cue;
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::permalink::LinkError;
+use tsunagu_lessons::permalink::{LinkError, Moment};
 use tsunagu_ui::components::{Tools, VerdictProps};
 use yew::prelude::*;
 
@@ -28,6 +28,8 @@ pub(crate) enum Playback {
     /// Resumes playback, or restarts it if the clock is at its end.
     Play,
     Pause,
+    /// Pauses at this moment.
+    PauseAt(Moment),
     /// Plays for this many milliseconds.
     Advance(u32),
     /// Jumps to the next event or, at the end, to the first.
@@ -42,8 +44,8 @@ pub(crate) enum Action<C> {
     Playback(Playback),
 }
 
-/// The state of a figure. Its permalink must determine all of it, except for fields that only
-/// describe how the state was reached, such as the state before the last click.
+/// The state of a figure. Its permalink must determine its picture and its verdict, except for
+/// marks of what the reader has tried before.
 pub(crate) trait State: Clone + 'static {
     /// A click on one of the figure's controls.
     type Click: Clone + PartialEq;

@@ -9,6 +9,7 @@ use std::collections::{HashSet, VecDeque};
 use std::hash::Hash;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink;
 use tsunagu_ui::components::VerdictProps;
 use yew::prelude::*;
 
@@ -74,8 +75,19 @@ fn assert_hints_reach_discoveries<S: State>(start: &S) {
     }
 }
 
-/// Asserts that every discovery has a hint in the `opening` state, and runs
-/// [`assert_hints_reach_discoveries`] on each [`reachable`] state.
+fn assert_link_opens_the_same_verdicts<S: State>(state: &S) {
+    let code = state.permalink();
+    let linked = permalink::decode(&code).and_then(|link| state.restore(&link.body));
+    let verdicts = |state: &S| verdict_text(&view(state, None, Lang::En).verdicts);
+    let linked = linked.unwrap_or_else(|error| panic!("{code}: {error}"));
+    // This verdict of `volumes` is about the PVC that a setting has replaced, which a link lacks.
+    if !verdicts(state).contains("A new setting starts afresh") {
+        assert_eq!(verdicts(&linked), verdicts(state), "{code}");
+    }
+}
+
+/// Asserts that every discovery has a hint in the `opening` state, and checks the hints and the link
+/// of each [`reachable`] state.
 pub(crate) fn explore<S: State, K: Hash + Eq>(
     opening: S,
     clicks: &[S::Click],
@@ -86,6 +98,7 @@ pub(crate) fn explore<S: State, K: Hash + Eq>(
     }
     for state in reachable(opening, clicks, situation) {
         assert_hints_reach_discoveries(&state);
+        assert_link_opens_the_same_verdicts(&state);
     }
 }
 
@@ -121,6 +134,7 @@ pub(crate) fn script<S: State>(opening: S, lang: Lang) -> String {
         .chain(start.clone().follow())
         .zip(1..)
     {
+        assert_link_opens_the_same_verdicts(&demo.state);
         let view = view(&demo.state, None, lang);
         for line in (verdict_text(&view.verdicts) + &view.evidence.unwrap_or_default())
             .lines()

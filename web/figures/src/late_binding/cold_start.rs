@@ -10,7 +10,7 @@ use tsunagu_lessons::late_binding::platform::{Arrival, Delay};
 use tsunagu_lessons::late_binding::text::cold_start::{self as messages, Discovery, Label};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::time::Millis;
-use tsunagu_ui::components::Button;
+use tsunagu_ui::components::{Button, Tools};
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -28,10 +28,7 @@ impl State for Rc<Comparison> {
     type Discovery = Discovery;
 
     const IS_LIVE: bool = true;
-
-    fn is_small(&self) -> bool {
-        true
-    }
+    const TOOLS: Tools = Tools::ResetAndLink;
 
     fn permalink(&self) -> String {
         Comparison::permalink(self)

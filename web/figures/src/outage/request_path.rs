@@ -10,6 +10,7 @@ use tsunagu_lessons::outage::request_path::{Click, Run, SLUG, TICK};
 use tsunagu_lessons::outage::shop::{Part, Status};
 use tsunagu_lessons::outage::text::request_path::{self as messages, Discovery, Label};
 use tsunagu_lessons::permalink::LinkError;
+use tsunagu_ui::components::Tools;
 
 /// The interactive figure.
 pub const FIGURE: Figure = figure!(SLUG, Label::Title, Rc::<Run>::default());
@@ -20,10 +21,7 @@ impl State for Rc<Run> {
     type Discovery = Discovery;
 
     const IS_LIVE: bool = true;
-
-    fn is_small(&self) -> bool {
-        true
-    }
+    const TOOLS: Tools = Tools::ResetAndLink;
 
     fn permalink(&self) -> String {
         Run::permalink(self)

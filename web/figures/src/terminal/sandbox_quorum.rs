@@ -25,10 +25,7 @@ pub fn sandbox_quorum(slug: &str, body: &str) -> Result<Option<Terminal>, LinkEr
     const UNMOUNT_SLUG: &str = UNMOUNT.slug;
     let host_mount = || HostMount::parse_permalink(body).map(|actions| HostMount::replay(&actions));
     Ok(Some(match slug {
-        quorum::SLUG => {
-            let (plan, commands) = quorum::Plan::parse_permalink(body)?;
-            control_plane(plan.replay(commands).now())
-        }
+        quorum::SLUG => control_plane(quorum::FigureState::parse_permalink(body)?.replay().now()),
         quorum::majority::SLUG => {
             control_plane(&quorum::majority::SingleFailure::parse_permalink(body)?.world())
         }

@@ -12,6 +12,8 @@ use yew::prelude::*;
 pub enum Tools {
     /// Reset.
     ResetOnly,
+    /// Reset and the permalink.
+    ResetAndLink,
     /// Undo, reset and the permalink.
     WithoutRedo,
     /// Undo, redo, reset and the permalink.
@@ -28,6 +30,10 @@ pub struct ToolbarProps {
     /// The current state, encoded as the URL fragment of its permalink.
     #[prop_or_default]
     pub code: AttrValue,
+    /// If set, the link button calls this first, and copies the code that it returns. A figure that
+    /// is playing pauses there, so that the link opens what the reader sees.
+    #[prop_or_default]
+    pub hold: Option<Callback<(), AttrValue>>,
     /// Whether to highlight the reset button as the suggested next action.
     #[prop_or_default]
     pub suggest_reset: bool,
@@ -59,6 +65,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         lang,
         tools,
         code,
+        hold,
         suggest_reset,
         onundo,
         onredo,
@@ -69,7 +76,8 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     let oncopy = {
         let (copied, code) = (copied.clone(), code.clone());
         Callback::from(move |()| {
-            let (copied, code) = (copied.clone(), code.clone());
+            let code = hold.as_ref().map_or(code.clone(), |hold| hold.emit(()));
+            let copied = copied.clone();
             spawn_local(async move {
                 let url = clipboard::link_to(&code);
                 let is_copied = clipboard::write(&url).await;
@@ -114,7 +122,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     };
     html! {
         <div class="toolbar" data-permalink={&code}>
-            if tools != Tools::ResetOnly {
+            if matches!(tools, Tools::WithoutRedo | Tools::All) {
                 { tool("undo", Label::Undo, Shape::Undo, onundo) }
             }
             if tools == Tools::All {
