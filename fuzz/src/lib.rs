@@ -9,7 +9,7 @@ use tsunagu_lessons::quorum::FigureState;
 use tsunagu_lessons::volumes::{Scene, Session};
 use tsunagu_model::Model;
 use tsunagu_playground::{Status, Terminal};
-use tsunagu_playground::packing::pack;
+use tsunagu_protocol::packing::pack;
 use tsunagu_protocol::{Change, Opening, Permalink, Reply, Request, Start};
 use tsunagu_shell::{Environment, Machine, ProcessGroup};
 use tsunagu_story::Story;
@@ -122,9 +122,9 @@ pub fn playground_link(bytes: &[u8]) {
     let text = without_jq(bytes);
     let (steps, empty) = (pack(&text), pack("{title: a, description: b}"));
     let [challenge, empty] = [&steps, &empty].map(|it| format!("{}{it}", Permalink::PACKED));
-    let link = Permalink::parse(text.trim()).unwrap_or_default();
-    if !link.start.contains('~') {
-        assert_eq!(Permalink::parse(&link.to_string()), Some(link));
+    let link = Permalink::parse(text.trim());
+    if !link.start.contains('~') && !link.steps.is_empty() {
+        assert_eq!(Permalink::parse(&link.to_string()), link);
     }
     for (start, steps) in [(link.start, link.steps), (&challenge, ""), (&empty, &steps)] {
         let mut engine = Engine::default();

@@ -109,7 +109,7 @@ for (const [name, lang, options, press] of [
       // A quicker tap would count as the second of a double tap.
       await page.waitForTimeout(600);
       // This fails if there is more than one.
-      await press(page.locator('.playground button'));
+      await press(page.locator('.playground .button'));
     }
     await page.locator('.instruction').waitFor();
     await assertAccessible(page);

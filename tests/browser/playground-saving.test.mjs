@@ -1,16 +1,20 @@
 // Nothing that is typed in the playground is lost.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { ready, site, test } from './harness.mjs';
 import { host } from './setup.mjs';
 import {
   SETTLED,
+  TAINT,
   at,
   click,
+  download,
   enterEditor,
   fileText,
   lastOutput,
   link,
   open,
+  outcome,
   openEditor,
   prompt,
   replaceInFile,
@@ -135,7 +139,7 @@ test(
     await click(page, 'copy-link');
     await page.getByText('The link is copied').waitFor();
     const address = await page.evaluate(() => navigator.clipboard.readText());
-    assert.match(address, /#v5\.playground\.example~/);
+    assert.match(address, /#v6\.playground\.example~/);
     await type(page, 'echo mine');
     await page.goto(address);
     await page.getByText('You have opened a link').waitFor();
@@ -146,6 +150,9 @@ test(
     await page.getByRole('link', { name: 'Return to it' }).click();
     await page.getByText('$ echo mine').waitFor();
     assert.doesNotMatch(await transcript(page), /continued/);
+    await click(page, 'course');
+    await page.locator('.saved li', { hasText: 'echo continued' }).getByRole('link').click();
+    await page.getByText('$ echo continued').waitFor();
   },
 );
 
@@ -171,33 +178,122 @@ test(
     await type(page, 'echo kept');
     await reload(page);
     assert.match(await transcript(page), /kept/);
-    await page.goto(site().url + link(['ls'], 99));
-    await page.getByText('another version').waitFor();
+    const newer = `${site().url + link(['ls'], 99)}x`;
+    await page.goto(newer);
+    await page.getByText('newer version').waitFor();
+    assert.equal(new URL(page.url()).hash, new URL(newer).hash);
   },
 );
 
-for (const [name, damage] of [
-  ['of another version', { version: 1 }],
-  ['that are damaged', { steps: 'x' }],
-])
-  test(`saved commands ${name} stay until a change`, at('example'), async ({ page }) => {
-    const key = 'tsunagu.playground.work.example';
-    const saved = async () => JSON.parse(await page.evaluate(key => localStorage[key], key));
-    await type(page, 'kubectl cordon node-b');
-    const work = { ...(await saved()), ...damage };
-    await page.evaluate(([key, work]) => (localStorage[key] = JSON.stringify(work)), [key, work]);
-    await page.reload();
-    await page.getByText('could not be replayed').waitFor();
-    await prompt(page).press('Enter');
-    await click(page, 'undo');
-    await type(page, 'kubectl get pods');
-    assert.equal((await saved()).steps, work.steps);
-    assert.match(await page.locator('.notices').innerText(), /your next change replaces them/);
+test('a save that cannot be read is kept, listed and exported', at('example'), async ({ page }) => {
+  const [key, damaged] = ['tsunagu.playground.work.example', '{"drafts":{"a.yaml":{"text":"typed'];
+  await page.evaluate(([key, value]) => (localStorage[key] = value), [key, damaged]);
+  await reload(page);
+  await page.getByText('This version cannot read').waitFor();
+  await type(page, 'echo later');
+  await reload(page);
+  assert.match(await transcript(page), /later/);
+  assert.equal(await page.evaluate(key => localStorage[key], key), damaged);
 
-    for (const line of ['kubectl cordon node-c', 'echo later']) await type(page, line);
-    await page.reload();
-    assert.match(await transcript(page), /node-c cordoned[^]*later/);
+  await click(page, 'course');
+  assert.match(await page.locator('.saved li').innerText(), /Free play\s+this version cannot read/);
+  const file = JSON.parse(readFileSync(await download(page, 'Export'), 'utf8'));
+  assert.equal(file['tsunagu.playground']['work.example'], damaged);
+});
+
+test('renamed files survive Reset', at('empty'), async ({ page }) => {
+  for (const name of ['pvc', 'deploy']) {
+    await click(page, 'new-file');
+    await typeInEditor(page, `# the ${name}`);
+    await type(page, `mv new-1.yaml ${name}.yaml`);
+  }
+  await click(page, 'reset');
+  await click(page, 'confirm-reset');
+  await reload(page);
+  assert.match(await type(page, 'cat pvc.yaml deploy.yaml'), /# the pvc# the deploy/);
+});
+
+const twice =
+  '<tsunagu-demo lesson="playground" lang="en" challenge="dead-node"></tsunagu-demo>'.repeat(2);
+const twoEmbeds = {
+  url: host('twice.html', twice),
+  viewport: { width: 688, height: 1400 },
+  reducedMotion: 'reduce',
+  wait: false,
+};
+
+async function runIn(embed, line) {
+  await embed.locator(SETTLED).waitFor();
+  await prompt(embed).fill(line);
+  await prompt(embed).press('Enter');
+  await embed.locator(`${SETTLED} .output`).getByText(`$ ${line}`).waitFor({ state: 'attached' });
+}
+
+test('two embeds of one challenge continue each other', twoEmbeds, async ({ page }) => {
+  const embeds = [0, 1].map(index => page.locator('tsunagu-demo').nth(index));
+  await runIn(embeds[0], TAINT);
+  await embeds[1].locator('[data-outcome="solved"]').waitFor();
+  await runIn(embeds[1], 'echo second');
+  await page.reload();
+  for (const embed of embeds) {
+    await embed.getByText('$ echo second').waitFor({ state: 'attached' });
+    assert.equal(await outcome(embed), 'solved');
+  }
+});
+
+test('an embed with a fixed challenge lists its other work', twoEmbeds, async ({ page }) => {
+  const embed = page.locator('tsunagu-demo').first();
+  await runIn(embed, 'echo mine');
+  assert.equal(await embed.locator('[data-action="course"]').count(), 0);
+  await page.evaluate(() => {
+    localStorage['tsunagu.playground.work.dead-node@2'] = '{"line":"echo other"}';
   });
+  await page.reload();
+  await embed.locator(SETTLED).waitFor();
+  await click(embed, 'course');
+  await embed.getByRole('button', { name: '(2)' }).click();
+  await embed.locator('.course').waitFor({ state: 'detached' });
+  assert.equal(await prompt(embed).inputValue(), 'echo other');
+});
+
+test('a tab that becomes visible takes the work of another', at('example'), async ({ page }) => {
+  await page.evaluate(() => {
+    localStorage['tsunagu.playground.work.example'] = '{"line":"typed elsewhere"}';
+    document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
+  });
+  assert.equal(await prompt(page).inputValue(), 'typed elsewhere');
+});
+
+test(
+  'a diagnosis whose worker never answers ends, and the next one gets a new worker',
+  {
+    ...at('dead-node'),
+    setup: async ({ page }) => {
+      await page.addInitScript(() => {
+        const wait = setTimeout;
+        window.setTimeout = (callback, delay) => wait(callback, delay === 30_000 ? 0 : delay);
+        window.workers = 0;
+        window.Worker = class extends Worker {
+          constructor(url) {
+            super(url);
+            // The first worker is the engine.
+            if (window.workers++ > 0) this.postMessage = () => {};
+          }
+        };
+      });
+    },
+  },
+  async ({ page }) => {
+    for (const count of [1, 2]) {
+      await prompt(page).pressSequentially('kubectl why\n');
+      await page
+        .getByText('Run the command again')
+        .nth(count - 1)
+        .waitFor();
+      assert.equal(await page.evaluate('workers'), count + 1);
+    }
+  },
+);
 
 test(
   'the host is told the state on the screen, not the commands that were not replayed',
@@ -206,7 +302,7 @@ test(
     await type(page, 'kubectl cordon node-b');
     await page.addInitScript(() => {
       const key = 'tsunagu.playground.work.example';
-      localStorage[key] = JSON.stringify({ ...JSON.parse(localStorage[key]), version: 1 });
+      localStorage[key] = JSON.stringify({ ...JSON.parse(localStorage[key]), steps: 'x' });
       addEventListener('tsunagu:step', event => (window.code = event.detail.state));
     });
     await reload(page);

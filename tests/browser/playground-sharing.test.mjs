@@ -14,13 +14,16 @@ import {
   TAINT,
   at,
   click,
+  download,
   enterEditor,
   fileText,
   lastOutput,
   open,
   outcome,
   replaceInFile,
+  phone,
   type,
+  upload,
   url,
 } from './playground.mjs';
 
@@ -42,19 +45,6 @@ async function share(page) {
   await page.getByText('The link is copied').waitFor();
   await assertAccessible(page);
   return page.evaluate(() => navigator.clipboard.readText());
-}
-
-async function download(page, label) {
-  const [file] = await Promise.all([page.waitForEvent('download'), button(page, label).click()]);
-  return file.path();
-}
-
-async function upload(page, label, path) {
-  const [chooser] = await Promise.all([
-    page.waitForEvent('filechooser'),
-    button(page, label).click(),
-  ]);
-  await chooser.setFiles(path);
 }
 
 test(
@@ -102,6 +92,8 @@ test(
     await open(other, 'Free play');
     await open(other, 'Last night');
     assert.equal(await outcome(other), 'solved');
+    await click(other, 'course');
+    assert.equal(await other.locator('[data-solved]').innerText(), 'Last night: #1');
 
     await open(page, 'Free play');
     await open(page, 'Last night');
@@ -154,44 +146,71 @@ test(
   },
 );
 
-test(
-  'an import brings all work, and asks before it replaces any',
-  at('dead-node'),
-  async ({ page, ...test }) => {
-    await type(page, TAINT);
-    await enterEditor(page);
-    await page.keyboard.type('# draft');
-    await open(page, 'Free play');
-    await type(page, 'echo exported');
-    await click(page, 'course');
-    const file = await download(page, 'Export');
+test('an import brings all work, and replaces none', at('dead-node'), async ({ page, ...test }) => {
+  await type(page, TAINT);
+  await enterEditor(page);
+  await page.keyboard.type('# draft');
+  await open(page, 'Free play');
+  await type(page, 'echo exported');
+  await click(page, 'course');
+  const file = await download(page, 'Export');
 
-    const other = await inCleanProfile(test, page.url());
-    await type(other, 'echo mine');
-    await click(other, 'course');
-    await upload(other, 'Import', repoPath('docs/challenge.yaml'));
-    await other.getByText('not an exported file').waitFor();
-    await upload(other, 'Import', file);
-    await other.locator('[data-solved]').waitFor();
-    assert.equal(await lastOutput(other), 'mine\n');
-    await click(other, 'replace');
-    assert.equal(await lastOutput(other), 'exported\n');
-    await other.getByRole('link', { name: 'A node is dead' }).click();
-    await other.locator('[data-outcome="solved"]').waitFor();
-    assert.match(await fileText(other), /# draft$/);
+  const other = await inCleanProfile(test, page.url());
+  await type(other, 'echo mine');
+  await click(other, 'course');
+  await upload(other, 'Import', repoPath('docs/challenge.yaml'));
+  await other.getByText('not an exported file').waitFor();
+  await upload(other, 'Import', file);
+  await other.locator('[data-solved]').waitFor();
+  assert.equal(await lastOutput(other), 'mine\n');
+  assert.match(
+    await other.locator('.notices').innerText(),
+    /^Added: A node is dead.*Free play \(2\)$/,
+  );
+  await assertAccessible(other);
+  await other.getByRole('link', { name: 'Free play (2)' }).click();
+  await other.getByText('$ echo exported').waitFor();
+  await click(other, 'course');
+  await other.getByRole('link', { name: 'A node is dead' }).click();
+  await other.locator('[data-outcome="solved"]').waitFor();
+  assert.match(await fileText(other), /# draft$/);
+});
+
+const json = text => ({ name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(text) });
+
+test('the introduction imports, and the result is in view', { ...phone, url }, async ({ page }) => {
+  const items = {
+    junk: 'x',
+    'work.empty': '{"line":"kept"}',
+    'work.dead-node': '{',
+    last: 'empty',
+  };
+  await upload(page, 'Import', json(JSON.stringify({ 'tsunagu.playground': items })));
+  await page.getByRole('heading', { name: 'An empty cluster' }).waitFor();
+  const result = page.getByText(/could not read: junk; A node is dead.*\s+Added: An empty cluster/);
+  const { y, height } = await result.boundingBox();
+  assert.ok(y >= 0 && y + height < phone.viewport.height);
+  assert.equal(await page.locator('.prompt textarea').inputValue(), 'kept');
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /junk/);
+});
+
+test('an import names the limit that a file exceeds', at('example'), async ({ page }) => {
+  await click(page, 'course');
+  await upload(page, 'Import', json(' '.repeat(20_000_001)));
+  await page.getByText('larger than the limit of 20 MB').waitFor();
+});
+
+test(
+  'a long link with commands is copied only after a warning',
+  at('example'),
+  async ({ page }) => {
+    await replaceInFile(page, /$/, `# ${randomBytes(7000).toString('hex')}`);
+    await click(page, 'copy-link');
+    await page.getByText('more than 8,000 characters').waitFor();
+    await click(page, 'copy-anyway');
+    await page.getByText('The link is copied').waitFor();
   },
 );
-
-test('an import stores nothing that is not work', at('example'), async ({ page }) => {
-  const junk = 'x'.repeat(100_000);
-  const items = { junk, 'work.empty': JSON.stringify({ junk, line: 'kept' }), 'link.a': junk };
-  const buffer = Buffer.from(JSON.stringify({ 'tsunagu.playground': items }));
-  await click(page, 'course');
-  await upload(page, 'Import', { name: 'a.json', mimeType: 'application/json', buffer });
-  await page.getByText('Imported.').waitFor();
-  const stored = await page.evaluate(() => JSON.stringify(localStorage));
-  assert.ok(stored.includes('kept') && stored.length < 2_000, stored.slice(0, 200));
-});
 
 test(
   'a link that the clipboard refuses is shown, and the next click copies it',

@@ -143,7 +143,9 @@ for (const [name, address] of new Set([
       // It must not be refused for another reason.
       assert.match(
         await page.locator('.notices').innerText(),
-        name.includes('compression') ? /^$|damaged|more than/ : /^$|crashed|reached its limit/,
+        name.includes('compression')
+          ? /^$|damaged|more than/
+          : /^$|crashed|reached its limit|some of them fail/,
       );
       await prompt(page).click();
       await page.keyboard.type('typed');

@@ -114,3 +114,17 @@ export async function paste(page, text) {
   await page.evaluate(text => navigator.clipboard.writeText(text), text);
   await page.keyboard.press('ControlOrMeta+v');
 }
+
+/** Clicks the button with this label, and returns the path of the file that it downloads. */
+export async function download(page, name) {
+  const button = page.getByRole('button', { name });
+  const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
+  return file.path();
+}
+
+/** Clicks the button with this label, and chooses a file. */
+export async function upload(page, name, file) {
+  const button = page.getByRole('button', { name });
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button.click()]);
+  await chooser.setFiles(file);
+}

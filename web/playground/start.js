@@ -18,15 +18,28 @@ function serveDiagnoses(script, wasm, lang) {
   };
 }
 
+const DIAGNOSIS_TIMEOUT_MS = 30_000;
+
 let worker;
 /** `urls` are those of the worker's script and module. */
 function diagnose(urls, question) {
   const args = JSON.stringify([...urls, lang]);
   const source = new Blob([`(${serveDiagnoses})(...${args})`], { type: 'text/javascript' });
-  worker ??= new Worker(URL.createObjectURL(source));
+  const asked = (worker ??= new Worker(URL.createObjectURL(source)));
   const { port1, port2 } = new MessageChannel();
-  worker.postMessage(question, [port2]);
-  return new Promise(resolve => (port1.onmessage = ({ data }) => resolve(data)));
+  asked.postMessage(question, [port2]);
+  return new Promise(resolve => {
+    // Nothing reports that a worker has ended, so the next question starts a new one.
+    const timer = setTimeout(() => {
+      asked.terminate();
+      if (worker === asked) worker = undefined;
+      resolve();
+    }, DIAGNOSIS_TIMEOUT_MS);
+    port1.onmessage = ({ data }) => {
+      clearTimeout(timer);
+      resolve(data);
+    };
+  });
 }
 
 const fileName = () => location.pathname.split('/').at(-1);

@@ -18,6 +18,7 @@ use crate::terminal::Terminal;
 use crate::{Difficulty, Input, Status, limits, yaml};
 use serde::Deserialize;
 use std::collections::BTreeMap;
+use std::num::NonZeroU32;
 use tsunagu_i18n::Lang;
 
 /// Pairs each name with the text of its file in `challenges/`.
@@ -65,10 +66,15 @@ pub const CHALLENGES: [(&str, &str); 20] = challenges![
 /// The source of the complete example in `docs/`, from which an author starts.
 pub const TEMPLATE: &str = include_str!("../../../docs/challenge.yaml");
 
+/// The newest version of the file format.
+const VERSION: u32 = 1;
+
 /// A starting state, and what to achieve from it.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Challenge {
+    /// The version of the file format. A file without one has version 1.
+    pub version: Option<NonZeroU32>,
     /// A few words that name the incident.
     pub title: Prose,
     /// The situation and the task.
@@ -124,6 +130,15 @@ pub struct Challenge {
     pub mistake: Vec<ScriptStep>,
     /// What the reader is told at the end.
     pub debrief: Option<Debrief>,
+    /// Whether the files in the cluster are in the reader's language, as those of a figure are.
+    #[serde(skip)]
+    pub has_translated_files: bool,
+}
+
+/// The key that every version of a challenge file can have.
+#[derive(Deserialize)]
+struct Header {
+    version: Option<NonZeroU32>,
 }
 
 /// The explanation of a solved challenge.
@@ -157,7 +172,18 @@ impl Challenge {
         if text.len() > limit {
             return Err(format!("the file has more than {limit} bytes"));
         }
-        let challenge: Challenge = yaml::parse(text)?;
+        let challenge = yaml::parse::<Challenge>(text);
+        // A newer file can have keys that this version rejects, and its version is the cause.
+        let version = match &challenge {
+            Ok(challenge) => challenge.version,
+            Err(_) => yaml::parse::<Header>(text).ok().and_then(|it| it.version),
+        };
+        if let Some(version) = version.filter(|version| version.get() > VERSION) {
+            return Err(format!(
+                "version: a file of version {version} needs a newer Tsunagu"
+            ));
+        }
+        let challenge = challenge?;
         challenge.validate_counts()?;
         challenge.validate_checks()?;
         Ok(challenge)

@@ -91,7 +91,6 @@ mod kubectl;
 pub mod limits;
 mod notes;
 mod objects;
-pub mod packing;
 mod placement;
 mod runtime;
 mod scenario;

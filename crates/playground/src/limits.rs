@@ -7,13 +7,13 @@ pub use tsunagu_protocol::FILE_BYTES;
 /// The size of one object as JSON, in bytes.
 pub const OBJECT_BYTES: usize = 32_000;
 /// The size of a command's output, and of all inputs and outputs of a session, in bytes.
-pub const TEXT_BYTES: usize = 1_000_000;
+pub const TEXT_BYTES: usize = tsunagu_protocol::SESSION_BYTES;
 /// How much of a container's log is kept at least, in bytes.
 pub const LOG_BYTES: u64 = 50_000;
 /// The size of all that `kubectl why` reads in a session, in bytes.
 pub const DUMP_BYTES: usize = 10_000_000;
 /// The number of commands and edits in a session.
-pub const INPUTS: usize = 500;
+pub const INPUTS: usize = tsunagu_protocol::SESSION_INPUTS;
 /// The number of objects of one kind, including the pods and PVCs that workloads will create.
 pub const OBJECTS: usize = 100;
 /// The number of containers in a pod.

@@ -4,6 +4,7 @@
 //! before and after it, and then lets the clock catch up. The entry does not include the catching
 //! up: a [`rewind`] or a replay advances the clock to the start of the next entry instead.
 
+mod digest;
 mod draft;
 mod encoding;
 mod lost_files;
@@ -217,7 +218,11 @@ impl Session {
     }
 
     /// Gives an input to the terminal, and adds its entry in place of those that are undone.
-    fn record(&mut self, input: Input) -> &Entry {
+    fn record(&mut self, mut input: Input) -> &Entry {
+        // The terminal refuses a longer paste whatever it says, and all of it may not fit into a link.
+        if let Input::Run(text) = &mut input {
+            text.truncate(text.ceil_char_boundary(limits::FILE_BYTES + 2));
+        }
         let steps_done = self.steps_done();
         let new_files = self.new_files();
         self.truncate();

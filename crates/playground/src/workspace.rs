@@ -2,7 +2,7 @@
 //!
 //! The text in the editor is a draft until the next input, before which it is saved as a file. If a
 //! command then changes that file, the editor shows the changed file. The draft is kept, so undoing
-//! the command restores it.
+//! the command restores it. If a command only renames the file, the draft gets the new name.
 
 use crate::runtime::editor;
 use crate::session::Session;
@@ -25,6 +25,8 @@ pub struct Workspace {
 pub struct Link {
     /// The encoded inputs, for [`Session::replay`].
     pub steps: String,
+    /// The [`Session::digest`] of their result.
+    pub digest: String,
     /// Whether one of the inputs writes a Secret.
     pub has_secret: bool,
     /// Whether the link includes every draft. A draft is left out if it is too large, or if the
@@ -122,6 +124,7 @@ impl Workspace {
         let (session, is_complete) = self.with_drafts();
         Link {
             steps: session.encode(),
+            digest: session.digest(),
             has_secret: session.writes_secret(),
             is_complete,
         }
@@ -175,7 +178,7 @@ impl Workspace {
         }
     }
 
-    /// Ends each draft whose file the last input has changed. `before` has the files that this
+    /// Ends each draft whose file the last input has changed, unless it has renamed it. `before` has the files that this
     /// input found, and `depth` is the [`Session::depth`] before they were saved.
     fn end_overwritten_drafts(&mut self, before: &FileTexts, depth: usize) {
         let after = self.session.terminal().files();
@@ -186,6 +189,24 @@ impl Workspace {
                 let was_saved = before.get(name).is_some_and(|text| **text == *draft.text);
                 let is_overwritten = was_saved && before.get(name) != after.get(name);
                 draft.until = is_overwritten.then_some(end);
+            }
+        }
+
+        let changed = after
+            .iter()
+            .filter(|(name, text)| before.get(*name) != Some(text));
+        for (name, text) in changed {
+            let is_origin = |old_name: &String, draft: &Draft| {
+                draft.until == Some(end) && *draft.text == **text && !after.contains_key(old_name)
+            };
+            let origin = self
+                .drafts
+                .iter()
+                .find(|(old_name, draft)| is_origin(old_name, draft));
+            // If the new name has a draft too, both stay under their own names for a rewind.
+            if let Some((old_name, _)) = origin.filter(|_| !self.drafts.contains_key(name)) {
+                self.drafts.remove(&old_name.clone());
+                self.edit(name, text);
             }
         }
     }

@@ -6,14 +6,18 @@
 //!
 //! A *session* is one run of a challenge: the reader's [`Input`]s, and the cluster that results
 //! from them. To save or share a session, the engine encodes its inputs as one URL-safe string.
-//! Fields that hold these *encoded inputs* are named `steps`.
+//! Fields that hold these *encoded inputs* are named `steps`. They are stored with a *digest*, a
+//! short hash of their result, which shows whether a later replay has the same result.
 
 pub mod challenge_file;
+pub mod packing;
 mod permalink;
 pub mod picture;
+mod steps;
 mod view;
 
-pub use permalink::{EXAMPLE, FORMAT_VERSION, INTRO, Permalink, page_file};
+pub use permalink::{EXAMPLE, INTRO, Permalink, page_file};
+pub use steps::Steps;
 pub use view::{
     Block, ChecklistItem, Debrief, Difficulty, Entry, Listing, Progress, Status, Step, Task, View,
     is_command, quoted_commands,
@@ -27,14 +31,18 @@ use std::rc::Rc;
 /// The maximum size of a paste, of a file in the editor, and of the manifests of one command, in
 /// bytes.
 pub const FILE_BYTES: usize = 64_000;
+/// The size of all inputs and outputs at which a session is full, in bytes.
+pub const SESSION_BYTES: usize = 1_000_000;
+/// The maximum number of inputs in a session.
+pub const SESSION_INPUTS: usize = 500;
 /// The names of the file that `kubectl apply -k` reads in a directory.
 pub const KUSTOMIZATION_FILES: [&str; 3] =
     ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
 /// Something that the reader did.
 ///
-/// Links and saved work contain inputs as JSON, so renaming a variant or a field requires a new
-/// [`FORMAT_VERSION`].
+/// Links and saved work contain inputs as JSON, so the names of the variants, and the names and the
+/// order of their fields, must stay. See [`Steps`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Input {
     /// Typed or pasted this text, and pressed Enter.
@@ -78,6 +86,7 @@ impl Input {
 
 /// The reader's latest text of a file in the editor.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Draft {
     /// The whole text.
     pub text: Rc<str>,
@@ -241,6 +250,8 @@ pub struct Update {
     pub drafts: Drafts,
     /// The session's encoded inputs, for the page to save and pass back in [`Opening::steps`].
     pub steps: Rc<str>,
+    /// The digest of the state that `steps` lead to.
+    pub digest: Rc<str>,
     /// Whether the request has added an input that changed something, rather than only reading or
     /// waiting.
     pub is_change: bool,
@@ -249,7 +260,7 @@ pub struct Update {
     /// first deletion of a volume among the remaining steps is still shown.
     pub frames: Rc<[Frame]>,
     /// Whether the session has rejected the inputs in the request, for example because it has
-    /// reached its size limit.
+    /// reached its size limit. An [`Opening`] keeps the inputs before the first that is rejected.
     pub is_rejected: bool,
 }
 
@@ -262,6 +273,8 @@ pub struct Shared {
     pub files: String,
     /// The encoded inputs, for [`Permalink::steps`].
     pub steps: String,
+    /// The digest of their result, for [`Permalink::digest`].
+    pub digest: String,
     /// Whether the challenge or one of the inputs writes a Secret.
     pub has_secret: bool,
     /// Whether the link includes every draft. A draft is left out if it is too large, or if the

@@ -2,10 +2,6 @@
 
 use std::fmt;
 
-/// The version of links and of saved work. Raise it when the same inputs come to mean something
-/// else, such as after a change to the setup of a challenge.
-pub const FORMAT_VERSION: u32 = 5;
-
 /// The name of the introduction, which opens on a first visit.
 pub const INTRO: &str = "intro";
 /// The name of the challenge that is free play in the default cluster. Free play has no goal.
@@ -17,8 +13,11 @@ pub fn page_file(start: &str) -> String {
     format!("{start}.html")
 }
 
-/// The URL fragment of a link to the playground: `vVERSION.playground.START~STEPS`, or only
-/// `START`.
+/// The URL fragment of a link to the playground: `v6.playground.START~STEPS~DIGEST`,
+/// `v5.playground.START~STEPS`, `v5.playground.START`, or only `START`.
+///
+/// The version describes only this syntax. A correction of the simulator needs no new one, because
+/// the digest reveals it. A link has the lowest version that can express it.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Permalink<'a> {
     /// The name of a built-in challenge, the permalink of a figure, the hash of an embedded
@@ -26,33 +25,63 @@ pub struct Permalink<'a> {
     pub start: &'a str,
     /// The encoded inputs to replay. Empty if there are none.
     pub steps: &'a str,
+    /// The digest of the result that the sender saw. Empty if it is unknown.
+    pub digest: &'a str,
 }
 
 impl<'a> Permalink<'a> {
     /// The prefix of a [`start`](Self::start) that contains a compressed challenge file.
     pub const PACKED: &'static str = "shared-";
+    const VERSION: u32 = 6;
+    const VERSION_WITHOUT_DIGEST: u32 = 5;
 
-    /// Splits a fragment. Returns `None` if it has another [`FORMAT_VERSION`].
+    /// Returns the link to a challenge without any inputs.
     #[must_use]
-    pub fn parse(code: &'a str) -> Option<Permalink<'a>> {
-        let Some((version, body)) = code.split_once(".playground.") else {
-            return Some(Permalink {
-                start: code,
-                ..Permalink::default()
-            });
+    pub fn to(start: &'a str) -> Permalink<'a> {
+        Permalink {
+            start,
+            ..Permalink::default()
+        }
+    }
+
+    /// Splits a fragment of any version. Whether it opens depends on whether its parts can be
+    /// decoded.
+    #[must_use]
+    pub fn parse(code: &'a str) -> Permalink<'a> {
+        let Some((_, body)) = code.split_once(".playground.") else {
+            return Permalink::to(code);
         };
-        let (start, steps) = body.split_once('~').unwrap_or((body, ""));
-        (version == format!("v{FORMAT_VERSION}")).then_some(Permalink { start, steps })
+        let mut parts = body.split('~');
+        let [start, steps, digest] = [(); 3].map(|()| parts.next().unwrap_or_default());
+        Permalink {
+            start,
+            steps,
+            digest,
+        }
+    }
+
+    /// Returns whether a later release has written this fragment.
+    #[must_use]
+    pub fn is_newer(code: &str) -> bool {
+        let version = code
+            .split_once(".playground.")
+            .and_then(|(version, _)| version.strip_prefix('v')?.parse::<u32>().ok());
+        version > Some(Permalink::VERSION)
     }
 }
 
 impl fmt::Display for Permalink<'_> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Permalink { start, steps } = self;
-        let separator = if steps.is_empty() { "" } else { "~" };
-        write!(
-            formatter,
-            "v{FORMAT_VERSION}.playground.{start}{separator}{steps}"
-        )
+        let Permalink {
+            start,
+            steps,
+            digest,
+        } = *self;
+        let (new, old) = (Permalink::VERSION, Permalink::VERSION_WITHOUT_DIGEST);
+        match (steps, digest) {
+            ("", _) => write!(formatter, "v{old}.playground.{start}"),
+            (_, "") => write!(formatter, "v{old}.playground.{start}~{steps}"),
+            _ => write!(formatter, "v{new}.playground.{start}~{steps}~{digest}"),
+        }
     }
 }

@@ -6,9 +6,9 @@ use crate::{Engine, MESSAGE_LENGTH, Refusal};
 use std::rc::Rc;
 use tsunagu_figures::terminal::storage_cluster;
 use tsunagu_i18n::Lang;
-use tsunagu_playground::packing::unpack;
 use tsunagu_playground::{Challenge, Session, TEMPLATE, Terminal, Workspace};
-use tsunagu_protocol::{Drafts, Input, Opening, Permalink, Start, Task, Update};
+use tsunagu_protocol::packing::unpack;
+use tsunagu_protocol::{Drafts, Input, Opening, Permalink, Start, Steps, Task, Update};
 
 impl Engine {
     /// Replaces the session. A challenge that does not start is shown as an empty cluster, with its
@@ -35,8 +35,7 @@ impl Engine {
         (task, update)
     }
 
-    /// Continues a new session with the steps and the drafts of an opening. Steps that cannot be
-    /// replayed are rejected as a whole.
+    /// Continues a new session with the steps and the drafts of an opening.
     fn resume(
         &mut self,
         mut session: Session,
@@ -49,10 +48,8 @@ impl Engine {
                 on_stage(stage);
                 opening.stop_at != Some(stage)
             };
-            match session.clone().replay(&opening.steps, proceeds) {
-                Some(replayed) => session = replayed,
-                None => is_rejected = true,
-            }
+            let steps = Steps::decode(&opening.steps);
+            is_rejected = !steps.is_some_and(|steps| session.replay(steps, proceeds));
         }
 
         let workspace = Workspace::new(session, opening.drafts);
@@ -128,6 +125,7 @@ fn start_named(name: &str, lang: Lang) -> Result<Session, String> {
     let terminal = Terminal::import(world, history, file.contents(), lang);
     let challenge = Challenge {
         files: terminal.files(),
+        has_translated_files: true,
         ..Challenge::parse(include_str!("figure.yaml"))?
     };
     Ok(Session::new(challenge, terminal))

@@ -5,8 +5,8 @@ use crate::view::clip;
 use crate::{MESSAGE_LENGTH, Refusal};
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use tsunagu_playground::packing::pack;
 use tsunagu_playground::{Challenge, Session, Workspace};
+use tsunagu_protocol::packing::pack;
 use tsunagu_protocol::{Input, PackedChallenge, Permalink, Shared};
 
 /// Returns the parts of a link to the unsolved challenge or, if `with_steps` is set, to the current
@@ -20,12 +20,13 @@ pub(crate) fn link(workspace: &Workspace, source: Option<&Rc<str>>, with_steps: 
         }),
         files: clip(&file_names(session.challenge()), MESSAGE_LENGTH),
         steps: String::new(),
+        digest: String::new(),
         has_secret: source.is_some_and(|source| session.challenge_has_secret(source)),
         is_complete: true,
     };
     if with_steps {
         let link = workspace.link();
-        shared.steps = link.steps;
+        (shared.steps, shared.digest) = (link.steps, link.digest);
         shared.has_secret |= link.has_secret;
         shared.is_complete = link.is_complete;
     }

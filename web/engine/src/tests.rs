@@ -67,7 +67,7 @@ fn a_challenge_that_is_too_large_to_show_is_refused() {
             "line 3: a text can have",
         ),
         ("#".repeat(300_000), "the file has more than"),
-        ("#".repeat(3_000_000), "The link is damaged"),
+        ("#".repeat(8_000_000), "The link is damaged"),
         ("setup: [{tyr: ls}]".into(), "line 3: expected a command"),
     ] {
         let start = packed(&format!("title: a\ndescription: b\n{rest}"));

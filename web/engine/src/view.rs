@@ -42,6 +42,7 @@ pub(crate) fn update_along(
         files: files(workspace),
         drafts: workspace.drafts().clone(),
         steps: session.encode().into(),
+        digest: session.digest().into(),
         is_change: false,
         frames: steps::frames(&scene, trail),
         is_rejected: false,

@@ -1,81 +1,121 @@
-//! The list of challenges: the built-in ones by unit, those that the reader has received, and those
-//! that the reader has written.
+//! The list of challenges: the built-in ones by unit, those that the reader has received or written,
+//! and every other record in the storage.
 
-use crate::backup::{Backup, Upload};
+use crate::backup::{backup, upload_button};
 use crate::state::{Action, Panel};
+use crate::storage::{self, Key, Storage};
+use crate::target::{LINKED, PREVIEW, Target, own_key, with_number};
 use crate::text::Text;
-use crate::work::{PREVIEW, Target, Work, own_key};
-use crate::{PaneProps, storage};
+use crate::work::{Received, Work};
+use crate::{PaneProps, saved};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use tsunagu_protocol::{Difficulty, Listing, Permalink, Request};
 use yew::prelude::*;
 
+/// How much of a record's last command is shown at most, in characters.
+const COMMAND_LENGTH: usize = 80;
+
+/// A playground with a fixed challenge lists only the records of that challenge.
 #[component]
 pub(crate) fn Course(pane: &PaneProps) -> Html {
-    let (state, all) = (&pane.state, &pane.state.task.course);
-    let (course, others) = all.split_at(all.partition_point(|listing| listing.number.is_some()));
-    let items = |listings: &[Listing]| -> Html {
-        listings.iter().map(|listing| item(pane, listing)).collect()
+    let (state, storage) = (&pane.state, storage::shared());
+    let mut records = storage.records();
+    if !state.can_choose() {
+        records.retain(|key, _| key.name == state.target.key);
+        return html! { <div class="course">{ others(pane, &records) }{ backup(pane) }</div> };
+    }
+
+    let all = &state.task.course;
+    let (course, free_play) = all.split_at(all.partition_point(|listing| listing.number.is_some()));
+    // Each list removes the records that it leads to.
+    let mut items = |listings: &[Listing]| -> Html {
+        let item = |listing: &Listing| {
+            records.remove(&storage.default_key(&own_key(&listing.name)));
+            item(pane, &storage, listing)
+        };
+        listings.iter().map(item).collect()
     };
-    let load = |key: String| Some((Work::parse(&key, &storage::load(&key)?)?, key));
-    let saved: Vec<_> = storage::keys().into_iter().filter_map(load).collect();
+    let units = course.chunk_by(|_, next| next.unit.is_none());
+    let units: Html = units
+        .map(|unit| html! { <div><h3>{ unit[0].unit.as_deref() }</h3><ol>{ items(unit) }</ol></div> })
+        .collect();
+    let free_play = items(free_play);
+    let (received, own) = (
+        received(pane, &storage, &mut records),
+        own(pane, &storage, &mut records),
+    );
     html! {
         <div class="course">
-            for unit in course.chunk_by(|_, next| next.unit.is_none()) {
-                <div><h3>{ unit[0].unit.as_deref() }</h3><ol>{ items(unit) }</ol></div>
-            }
-            <div><h3>{ state.text(Text::NoGoal) }</h3><ul>{ items(others) }</ul></div>
-            { received(pane, &saved) }
-            { own(pane, &saved) }
-            <Backup ..pane.clone() />
+            { units }
+            <div><h3>{ state.text(Text::NoGoal) }</h3><ul>{ free_play }</ul></div>
+            { received }{ own }{ others(pane, &records) }{ backup(pane) }
         </div>
     }
 }
 
-fn item(pane: &PaneProps, listing: &Listing) -> Html {
+type Records = BTreeMap<Key, Option<Work>>;
+
+fn item(pane: &PaneProps, storage: &Storage, listing: &Listing) -> Html {
     let difficulty = listing.difficulty.map(|difficulty| match difficulty {
         Difficulty::Easy => Text::Easy,
         Difficulty::Medium => Text::Medium,
         Difficulty::Hard => Text::Hard,
     });
-    let solved = storage::load(&storage::solved_key(&listing.name));
     html! {
-        <li data-number={listing.number.map(|number| number.to_string())} data-solved={solved.map(|_| pane.state.text(Text::SolvedMark))}>
+        <li data-number={listing.number.map(|number| number.to_string())} data-solved={solved_mark(pane, storage, &own_key(&listing.name))}>
             { link(pane, &listing.name, &listing.title) }
             <small>{ difficulty.map(|text| pane.state.text(text)) }</small>
         </li>
     }
 }
 
-/// `saved` has all work, each with its key.
-fn received(pane: &PaneProps, saved: &[(Work, String)]) -> Html {
+fn solved_mark(pane: &PaneProps, storage: &Storage, key: &str) -> Option<&'static str> {
+    storage
+        .is_solved(key)
+        .then(|| pane.state.text(Text::SolvedMark))
+}
+
+fn received(pane: &PaneProps, storage: &Storage, records: &mut Records) -> Html {
     // Of several links to one challenge, that without anybody's steps is the reader's own work.
     let mut challenges = BTreeMap::new();
-    for challenge in saved.iter().filter_map(|(work, _)| work.received.as_ref()) {
-        let Permalink { start, steps } = Permalink::parse(&challenge.link).unwrap_or_default();
-        if steps.is_empty() || !challenges.contains_key(start) {
-            challenges.insert(start, challenge);
+    for (key, work) in &*records {
+        let Some(received) = work.as_ref().and_then(|work| work.received.as_ref()) else {
+            continue;
+        };
+        let Permalink { start, steps, .. } = Permalink::parse(&received.link);
+        if start.starts_with(Permalink::PACKED)
+            && (steps.is_empty() || !challenges.contains_key(start))
+        {
+            challenges.insert(start.to_owned(), (key.name.clone(), received.clone()));
         }
     }
-    let onload = pane
-        .dispatch
-        .reform(|source| Action::Ask(Request::Pack(source)));
+    let item = |(key, received): &(Rc<str>, Received)| {
+        records.remove(&storage.default_key(key));
+        html! { <li data-solved={solved_mark(pane, storage, key)}>{ link(pane, &received.link, &received.title) }</li> }
+    };
+    let items: Html = challenges.values().map(item).collect();
+    let open = upload_button(pane, Text::OpenChallenge, |source| {
+        Action::Ask(Request::Pack(source))
+    });
     html! {
         <div>
             <h3>{ pane.state.text(Text::ReceivedChallenges) }</h3>
-            <ul>for challenge in challenges.values() { <li>{ link(pane, &challenge.link, &challenge.title) }</li> }</ul>
-            <ul class="actions"><li><Upload label={pane.state.text(Text::OpenChallenge)} {onload} /></li></ul>
+            <ul>{ items }</ul>
+            <ul class="actions"><li>{ open }</li></ul>
         </div>
     }
 }
 
-fn own(pane: &PaneProps, saved: &[(Work, String)]) -> Html {
-    let challenges = saved.iter().filter_map(|(work, key)| {
-        let name = key
-            .strip_prefix(&own_key(""))
-            .filter(|name| *name != PREVIEW)?;
-        Some(html! { <li>{ link(pane, name, &work.source.as_ref()?.title) }</li> })
+fn own(pane: &PaneProps, storage: &Storage, records: &mut Records) -> Html {
+    records.remove(&storage.default_key(&own_key(PREVIEW)));
+    let mut items = Vec::new();
+    records.retain(|key, work| {
+        let written = work.as_ref().filter(|work| work.source.is_some());
+        let default = written.filter(|_| *key == storage.default_key(&key.name));
+        let code = default.and_then(|work| saved::code(&pane.state, key, work));
+        items.extend(code.map(|code| link(pane, code, &saved::title(&pane.state, key, default))));
+        code.is_none()
     });
     let onclick = pane
         .dispatch
@@ -83,12 +123,51 @@ fn own(pane: &PaneProps, saved: &[(Work, String)]) -> Html {
     html! {
         <div>
             <h3>{ pane.state.text(Text::OwnChallenges) }</h3>
-            <ul>{ for challenges }</ul>
+            <ul>for item in items { <li>{ item }</li> }</ul>
             <ul class="actions">
                 <li><button type="button" class="link" {onclick}>{ pane.state.text(Text::Make) }</button></li>
                 <li>{ link(pane, PREVIEW, pane.state.text(Text::WriteOwn)) }</li>
             </ul>
         </div>
+    }
+}
+
+/// Lists the records that have work, or may have.
+fn others(pane: &PaneProps, records: &Records) -> Html {
+    let has_work = |(_, work): &(_, &Option<Work>)| !work.as_ref().is_some_and(Work::is_empty);
+    let records = Vec::from_iter(records.iter().filter(has_work));
+    html! {
+        if !records.is_empty() {
+            <div class="saved">
+                <h3>{ pane.state.text(Text::SavedWork) }</h3>
+                <ul>for (key, work) in records { { other(pane, key, work.as_ref()) } }</ul>
+            </div>
+        }
+    }
+}
+
+/// Renders a record with its last command, which tells several of one challenge apart.
+fn other(pane: &PaneProps, key: &Key, work: Option<&Work>) -> Html {
+    let state = &pane.state;
+    let title = saved::title(state, key, work);
+    let code = work.and_then(|work| saved::code(state, key, work));
+    let note = match (work, code) {
+        (None, _) => Some(Text::UnreadableMark),
+        (_, None) => Some(Text::ElsewhereMark),
+        _ => key.name.starts_with(LINKED).then_some(Text::FromLinkMark),
+    };
+    html! {
+        <li>
+            if let Some(code) = code {
+                { link(pane, &with_number(code, Some(key.number)), &title) }
+            } else {
+                <span>{ title }</span>
+            }
+            <small>{ note.map(|note| state.text(note)) }</small>
+            if let Some(line) = work.and_then(|work| work.history.last()) {
+                <code>{ String::from_iter(line.chars().take(COMMAND_LENGTH)) }</code>
+            }
+        </li>
     }
 }
 
@@ -101,8 +180,12 @@ pub(crate) fn link(
     code: &str,
     label: &str,
 ) -> Html {
-    let target = Permalink::parse(code).map(|link| Target::new("", link, None));
-    let is_current = target.is_some_and(|target| target.key == state.target.key);
+    let target = Target::new("", code, None);
+    let is_current = target.key == state.target.key
+        && match target.number {
+            Some(number) => number == state.record.key.number,
+            None => state.record.key == storage::shared().default_key(&target.key),
+        };
     if state.props.is_page && !is_current {
         return html! { <a class="link" href={format!("#{code}")}>{ label }</a> };
     }

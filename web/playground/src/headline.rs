@@ -2,8 +2,8 @@
 
 use crate::panels::share_button;
 use crate::state::{Action, State};
+use crate::target::PREVIEW;
 use crate::text::Text;
-use crate::work::PREVIEW;
 use crate::{PaneProps, replaceable_button};
 use tsunagu_protocol::Change;
 use tsunagu_ui::{Label, inline_code};

@@ -13,19 +13,24 @@ use yew::prelude::*;
 #[hook]
 pub(crate) fn use_address(state: &ByAddress<State>) {
     let state = state.clone();
-    use_effect_with(ByAddress(state.task.clone()), move |_| {
-        if state.props.is_page && state.is_open {
-            update_address(&state);
-        }
-    });
+    use_effect_with(
+        (ByAddress(state.task.clone()), state.target.number),
+        move |_| {
+            if state.props.is_page && state.is_open {
+                update_address(&state);
+            }
+        },
+    );
 }
 
 /// Gives the document the title and the address of the challenge's own page, if it has one.
 fn update_address(state: &State) -> Option<()> {
     document().set_title(&format!("{} — Tsunagu", state.task.title));
-    let (query, link) = (window().location().search().ok()?, &state.props.state);
+    let (query, link) = (window().location().search().ok()?, state.target.fragment());
     let url = match state.listing() {
-        Some(it) if state.target.is_own() => format!("{}{query}", page_file(&it.name)),
+        Some(it) if state.target.is_own() && state.target.number.is_none() => {
+            format!("{}{query}", page_file(&it.name))
+        }
         Some(it) => format!("{}{query}#{link}", page_file(&it.name)),
         None => format!("./{query}#{link}"),
     };
@@ -64,6 +69,7 @@ fn event(state: &State) -> Option<Value> {
     let link = Permalink {
         start: &state.target.name,
         steps: &state.steps,
+        digest: &state.digest,
     };
     state.is_open.then(|| {
         json!({

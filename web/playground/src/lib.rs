@@ -1,7 +1,7 @@
 //! The playground: the task, the picture, the terminal and the editor of one challenge.
 //!
-//! Every action goes through the pure reducer in `state`, which returns effects. `store` carries
-//! them out, and `workbench` renders the state.
+//! Every action goes through the reducer in `state`, which saves the work in `storage` and returns
+//! other effects. `store` carries them out, and `workbench` renders the state.
 //!
 //! On the site, the prerendered first screen stays until this module and the engine, which download
 //! together, have both arrived. Input to that screen is recorded, and is replayed on whatever then
@@ -18,10 +18,12 @@ mod panels;
 mod picture;
 mod prompt;
 mod prose;
+mod saved;
 mod state;
 mod steps;
 mod storage;
 mod store;
+mod target;
 mod task;
 mod terminal;
 #[cfg(all(test, target_arch = "wasm32"))]

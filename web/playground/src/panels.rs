@@ -13,7 +13,7 @@ use web_sys::{Element, HtmlElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The length of a challenge in a link, beyond which chat and mail programs tend to cut it.
+/// The length of a whole link, beyond which chat and mail programs tend to cut it.
 const MAX_LENGTH: usize = 8_000;
 
 #[derive(PartialEq, Properties)]
@@ -39,13 +39,17 @@ pub(crate) fn Share(
             .as_ref()
             .map_or(&state.target.name, |packed| &packed.start),
         steps: &shared.steps,
+        digest: &shared.digest,
     };
-    let (url, fits) = (
-        clipboard::link_to(&link.to_string()),
-        link.start.len() <= MAX_LENGTH,
-    );
+    let url = clipboard::link_to(&link.to_string());
+    let is_challenge = shared.challenge.is_some() && link.steps.is_empty();
+    let too_long = if is_challenge {
+        Text::ChallengeTooLong
+    } else {
+        Text::LinkTooLong
+    };
     let conditions = [
-        (!fits, Text::TooLong),
+        (url.len() > MAX_LENGTH, too_long),
         (shared.has_secret, Text::HasSecret),
         (state.task.error.is_some(), Text::NotVerified),
         (

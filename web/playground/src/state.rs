@@ -1,7 +1,7 @@
 //! The state of the page: the reader's work, the engine's last view, and the pending requests.
 //!
-//! [`State::update`] is the reducer. It reads only from a [`Browser`], and returns what is to be
-//! done as [`Effect`]s, so its tests need no page.
+//! [`State::update`] is the reducer. It uses only a [`Browser`] and its storage, and returns what
+//! else is to be done as [`Effect`]s, so its tests need no page.
 //!
 //! The reader's [`Work`] is what the browser saves for one challenge. An *author* is a reader who
 //! is writing a challenge file, and runs it in the playground to try it out.
@@ -10,6 +10,7 @@ mod announcement;
 mod opening;
 mod playback;
 mod queue;
+mod saving;
 mod signals;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -19,8 +20,10 @@ pub(crate) use queue::Engine;
 pub(crate) use signals::Signal;
 
 use crate::PlaygroundProps;
+use crate::storage::{Record, Storage};
+use crate::target::{PREVIEW, Target};
 use crate::text::Text;
-use crate::work::{PREVIEW, Target, Work};
+use crate::work::Work;
 use announcement::News;
 use queue::{Queue, TIMEOUT};
 use std::collections::BTreeMap;
@@ -88,6 +91,8 @@ pub(crate) struct Screen {
 pub(crate) struct State {
     pub(crate) props: PlaygroundProps,
     pub(crate) target: Target,
+    /// Where `work` is saved.
+    pub(crate) record: Record,
     pub(crate) work: Work,
     pub(crate) queue: Queue,
     pub(crate) screen: Screen,
@@ -99,6 +104,8 @@ pub(crate) struct State {
     pub(crate) view: Rc<View>,
     /// The encoded inputs that lead to the view.
     pub(crate) steps: Rc<str>,
+    /// The digest of their result.
+    pub(crate) digest: Rc<str>,
     pub(crate) files: BTreeMap<String, Rc<str>>,
     /// The last line that was sent for Tab completion, and its candidates.
     pub(crate) completions: Rc<Completions>,
@@ -112,11 +119,14 @@ pub(crate) struct State {
     pub(crate) error: Option<String>,
     /// Why the engine is unavailable.
     pub(crate) load_error: Option<String>,
-    /// Whether the engine has replayed all saved inputs. If not, the saved inputs are not
-    /// overwritten until the reader runs a command that changes something.
-    pub(crate) is_restored: bool,
-    /// Whether the browser has stored the last change.
+    /// What the reader should know about their saved work. It stays until the next change.
+    pub(crate) notice: Option<String>,
+    /// Whether the browser has stored all work, of every challenge.
     pub(crate) is_saved: bool,
+    /// Whether the challenge has other records than the open one.
+    pub(crate) has_other_records: bool,
+    /// Whether the last replay only follows another tab or embed.
+    is_following: bool,
 }
 
 #[derive(Clone)]
@@ -126,8 +136,12 @@ pub(crate) enum Action {
     Choose(Rc<str>),
     /// Starts the author's edited challenge file from the beginning.
     Preview,
-    /// Opens the saved work again, if another tab or an import has changed it.
+    /// Opens the saved work again, if another tab or embed has changed it.
     Refresh,
+    /// Adds the work in this exported file.
+    Import(String),
+    /// Shows an error.
+    Report(Text),
     /// The page is being unloaded. If the challenge has been opening for too long, this records
     /// where the replay is stuck, so that the next visit stops before that point.
     Leave,
@@ -140,8 +154,6 @@ pub(crate) enum Action {
     /// Sends a request that leaves the session as it is.
     Ask(Request),
     Engine(Signal),
-    /// Reports whether the browser has stored the work of an [`Effect::SaveWork`].
-    Saved(bool),
     UseHint,
 
     /// Plays the last change again.
@@ -215,16 +227,6 @@ impl Action {
 /// A side effect, which the reducer returns and the store carries out.
 #[derive(Debug, PartialEq)]
 pub(crate) enum Effect {
-    /// Stores a [`Work`], and answers with [`Action::Saved`].
-    SaveWork {
-        key: String,
-        json: String,
-    },
-    /// Stores a nonessential value. A failure is ignored.
-    Remember {
-        key: String,
-        value: String,
-    },
     /// Goes to this permalink, and then dispatches [`Action::Open`] for it.
     Navigate(Rc<str>),
     /// Replaces the engine's worker, and answers with [`Action::Engine`].
@@ -236,8 +238,7 @@ pub(crate) enum Effect {
 
 /// What the reducer needs to know of its surroundings.
 pub(crate) trait Browser {
-    /// Returns what is stored under a key.
-    fn load(&self, key: &str) -> Option<String>;
+    fn storage(&self) -> &Storage;
     /// Without one, focusing a field opens a keyboard on the screen.
     fn has_mouse(&self) -> bool;
     fn prefers_reduced_motion(&self) -> bool;
@@ -246,23 +247,8 @@ pub(crate) trait Browser {
 /// The surroundings of one action, and its effects so far.
 struct Context<'a> {
     browser: &'a dyn Browser,
+    storage: &'a Storage,
     effects: Vec<Effect>,
-}
-
-impl Context<'_> {
-    fn load_work(&self, key: &str) -> Option<Work> {
-        Work::parse(key, &self.browser.load(key)?)
-    }
-
-    fn save_work(&mut self, key: &str, work: &Work) {
-        let (key, json) = (key.into(), work.to_json());
-        self.effects.push(Effect::SaveWork { key, json });
-    }
-
-    fn remember(&mut self, key: &str, value: &str) {
-        let (key, value) = (key.into(), value.into());
-        self.effects.push(Effect::Remember { key, value });
-    }
 }
 
 impl State {
@@ -271,6 +257,7 @@ impl State {
         State {
             props: props.clone(),
             target: Target::default(),
+            record: Record::default(),
             work: Work::default(),
             queue: Queue::default(),
             screen: Screen::default(),
@@ -279,22 +266,30 @@ impl State {
             task: Rc::default(),
             view: Rc::default(),
             steps: Rc::default(),
+            digest: Rc::default(),
             files: BTreeMap::new(),
             completions: Rc::default(),
             problem: None,
             shared: None,
             error: None,
             load_error: None,
-            is_restored: true,
+            notice: None,
             is_saved: true,
+            has_other_records: false,
+            is_following: false,
         }
     }
 
     /// Applies an action, and returns its effects in the order in which to carry them out.
     pub(crate) fn update(&mut self, action: Action, browser: &dyn Browser) -> Vec<Effect> {
-        let effects = Vec::new();
-        let mut context = Context { browser, effects };
+        let (storage, effects) = (browser.storage(), Vec::new());
+        let mut context = Context {
+            browser,
+            storage,
+            effects,
+        };
         self.apply(action, &mut context);
+        self.is_saved = storage.flush();
         context.effects.extend(self.queue.advance());
         context.effects
     }
@@ -307,19 +302,20 @@ impl State {
             Action::Open(props) => self.open(props, cx),
             Action::Choose(link) => self.choose(link, cx),
             Action::Preview => self.preview(cx),
-            Action::Refresh if self.is_outdated(cx) => self.reopen(cx),
+            Action::Refresh => self.refresh(cx),
+            Action::Import(file) => self.import(&file, cx),
+            Action::Report(error) => self.report(error),
             Action::Leave
                 if self.queue.is_opening() && self.queue.stage_elapsed >= self.open_timeout() =>
             {
                 self.recover(Text::Interrupted, cx);
             }
-            Action::Refresh | Action::Leave => {}
+            Action::Leave => {}
             Action::Restart => self.restart(cx),
             Action::Change(change) => self.change(change, cx),
             Action::RunQuoted(line) => self.run_quoted(line, cx),
             Action::Ask(request) => self.queue.push(request),
             Action::Engine(signal) => self.receive(signal, cx),
-            Action::Saved(is_saved) => self.is_saved = is_saved,
             Action::UseHint => self.use_hint(cx),
 
             Action::Replay => self.playback.position = Position::Playing(0),
@@ -364,13 +360,8 @@ impl State {
         self.error = Some(self.text(error).into());
     }
 
-    fn save(&self, cx: &mut Context<'_>) {
-        if !self.is_intro() {
-            cx.save_work(&self.target.key, &self.work);
-        }
-    }
-
     fn change(&mut self, change: Change, cx: &mut Context<'_>) {
+        self.notice = None;
         match &change {
             // The reader has pressed it twice, and must not also stop the replay of their work.
             Change::Input(Input::Interrupt)

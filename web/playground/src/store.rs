@@ -1,11 +1,12 @@
 //! Holds the [`State`], and carries out the [`Effect`]s of each action as soon as it is dispatched.
-//! It saves the reader's work to `localStorage`, and sends one request at a time to the engine.
+//! It sends one request at a time to the engine.
 //!
 //! `use_reducer` could run them only after the next render, which a closing page no longer gets.
 
 use crate::state::{Action, Browser, Effect, State};
+use crate::storage::{self, Storage};
 use crate::worker::Connection;
-use crate::{ByAddress, PaneProps, PlaygroundProps, storage};
+use crate::{ByAddress, PaneProps, PlaygroundProps};
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
 use std::cell::RefCell;
@@ -50,8 +51,15 @@ pub(crate) fn use_store(props: &PlaygroundProps) -> PaneProps {
 }
 
 fn listen_to_window(dispatch: &Callback<Action>) -> Vec<EventListener> {
-    // Another tab may have worked on the same challenge in the meantime.
-    let returns = ["storage", "focus", "pageshow"].map(|event| {
+    // Another tab or embed may have worked on the same challenge in the meantime.
+    let events = [
+        "storage",
+        storage::WRITE_EVENT,
+        "focus",
+        "pageshow",
+        "visibilitychange",
+    ];
+    let returns = events.map(|event| {
         let dispatch = dispatch.clone();
         EventListener::new(&window(), event, move |_| {
             if !document().hidden() {
@@ -80,19 +88,18 @@ impl Store {
     }
 
     fn dispatch(self: &Rc<Store>, action: Action) {
-        let effects = Rc::make_mut(&mut self.state.borrow_mut()).update(action, &ThisBrowser);
+        let browser = ThisBrowser(storage::shared());
+        // Each write of this playground is announced to itself too, and must not cost a render.
+        if matches!(action, Action::Refresh) && self.state().is_fresh(&browser.0) {
+            return;
+        }
+        let effects = Rc::make_mut(&mut self.state.borrow_mut()).update(action, &browser);
         effects.into_iter().for_each(|effect| self.perform(effect));
         self.render.force_update();
     }
 
     fn perform(self: &Rc<Store>, effect: Effect) {
         match effect {
-            Effect::SaveWork { key, json } => {
-                self.dispatch(Action::Saved(storage::save(&key, &json)))
-            }
-            Effect::Remember { key, value } => {
-                storage::save(&key, &value);
-            }
             Effect::Navigate(link) => self.navigate(&link),
             Effect::StartEngine => {
                 let start = self.state().props.start_engine.clone();
@@ -120,11 +127,11 @@ impl Store {
     }
 }
 
-struct ThisBrowser;
+struct ThisBrowser(Rc<Storage>);
 
 impl Browser for ThisBrowser {
-    fn load(&self, key: &str) -> Option<String> {
-        storage::load(key)
+    fn storage(&self) -> &Storage {
+        &self.0
     }
 
     fn has_mouse(&self) -> bool {

@@ -9,13 +9,22 @@ tsunagu_i18n::texts! {
         Terminal: "ターミナル", "Terminal";
         Expand: "拡大", "Expand";
         InvalidLink: "リンクが壊れているか大きすぎるため、開けなかった。", "The link is damaged or too large, so it was not opened.";
-        OtherVersion: "このリンクは別のバージョンで作られたため、開けなかった。", "The link was made by another version of the playground, so it was not opened.";
-        NotRestored:
-            "保存されていた操作を再生できなかった。何かを変更すると上書きされる。編集したファイルと、↑ の履歴は残る。",
-            "Your saved commands could not be replayed, and your next change replaces them. Your edited files are kept, and ↑ still recalls the commands.";
+        NewerLink: "このリンクは新しいバージョンで作られたため、開けなかった。", "The link was made by a newer version of the playground, so it was not opened.";
+        Unreadable:
+            "このチャレンジには、このバージョンでは読めない保存データがある。そのまま残してあり、エクスポートにも含まれる。",
+            "This version cannot read the work that is saved for this challenge. That work is kept unchanged, and an export includes it.";
+        Moved:
+            "保存済みの作業を上書きしないように、ここからの作業は別に保存する。",
+            "Your work continues as a separate entry, so that other saved work on this challenge is not overwritten.";
+        ResultDiffers:
+            "保存された後にシミュレーターかチャレンジが変わり、同じコマンドの結果が当時と異なる。",
+            "The simulator or the challenge has changed since these commands were saved, and they now have a different result.";
+        ResultMayDiffer:
+            "以前のバージョンで保存されたコマンドの中に、失敗するものがある。シミュレーターの修正により、結果が当時と異なるかもしれない。",
+            "An earlier version saved these commands, and some of them fail. The simulator may have been corrected since, so the result may differ.";
         NotSaved:
-            "ブラウザのストレージが使えないか満杯のため、ページを閉じると作業内容が消える。残すにはリンクをコピーしよう。",
-            "The browser's storage is blocked or full, so your work will be lost when you close this page. Copy a link to keep it.";
+            "ブラウザのストレージが使えないか満杯のため、保存できていない作業がある。ページを閉じる前に、ファイルにエクスポートしよう。",
+            "The browser's storage is blocked or full, so some of your work is not saved. Export it to a file before you close this page.";
         Full: "このセッションは上限に達した。元に戻すか、リセットしよう。", "This session has reached its limit. Undo or reset to go on.";
         Running: "実行中…", "Running…";
         Stop: "中断 (Ctrl-C)", "Stop (Ctrl-C)";
@@ -37,14 +46,17 @@ tsunagu_i18n::texts! {
             "このチャレンジの準備は終わらなかったため、自動では再実行しない。",
             "This challenge's setup did not finish, so it will not run again automatically.";
         ReplayStopped:
-            "終わらなかった入力の手前まで再生した。ここで何かを変更すると、その先の入力は消える。",
-            "The replay stopped before a command that did not finish. Your next change discards that command and all later ones.";
+            "完了できなかった入力の手前まで再生した。ここで何かを変更しても、その先の入力は元のリンクか保存済みの作業に残る。",
+            "The replay stopped before a command that could not finish. If you continue from here, the link or the saved work still has the rest.";
 
         LinkCopied: "リンクをコピーした。ここまでのコマンドとファイルが含まれる。", "The link is copied. It has your commands and files up to this moment.";
         ChallengeCopied:
             "リンクをコピーした。チャレンジが未解決の状態で開く。",
             "The link is copied. It opens the challenge unsolved.";
-        TooLong:
+        LinkTooLong:
+            "リンクが 8,000 文字を超えていて、チャットやメールでは途中で切れることがある。",
+            "This link has more than 8,000 characters, and chat or mail programs may cut it off.";
+        ChallengeTooLong:
             "リンクには大きすぎるので、ファイルで送ろう。受け取った人は「チャレンジ」から開ける。",
             "This challenge is too large for a link. Send it as a file, which the recipient can open from Challenges.";
         NotPreviewed:
@@ -93,11 +105,21 @@ tsunagu_i18n::texts! {
         Progress: "進捗と下書き", "Progress and drafts";
         Export: "ファイルにエクスポート", "Export to a file";
         Import: "ファイルからインポート", "Import from a file";
-        Imported: "インポートした。", "Imported.";
-        Conflicts:
-            "インポートした。このブラウザに別の作業がある {count} 件は、そのままにした。",
-            "Imported, except for {count} of the challenges, for which this browser has different work.";
-        ReplaceWork: "それもファイルの内容で置き換える", "Replace that work too";
+        ImportAdded: "追加した作業：", "Added: ";
+        ImportUnreadable: "このバージョンでは読めなかった作業：", "This version could not read: ";
+        ImportNotSaved: "ストレージに入らず、ページを閉じると消える作業：", "Not stored, so available only until you close this page: ";
+        ImportNothing: "このブラウザにない作業は、ファイルになかった。", "The file has no work that this browser lacks.";
+        Separator: "、", "; ";
+        More: "ほか {count} 件", "and {count} more";
+        FileTooLarge: "ファイルが上限の 20 MB を超えている。", "The file is larger than the limit of 20 MB.";
+        FileNotRead: "ファイルを読み込めなかった。", "The browser could not read the file.";
+        SavedWork: "保存した作業", "Saved work";
+        LinkedWork: "リンクから続けた作業", "Work continued from a link";
+        EmbeddedWork: "ページに埋め込まれたチャレンジ", "A challenge embedded in a page";
+        OwnChallenge: "自作のチャレンジ", "A challenge of your own";
+        FromLinkMark: "リンクの続き", "from a link";
+        ElsewhereMark: "元のリンクやページから開く", "open its link or page";
+        UnreadableMark: "このバージョンでは読めない", "this version cannot read it";
         NotExport: "エクスポートしたファイルではない。", "This is not an exported file.";
         SolvedMark: "解決済み", "solved";
         Passed: "達成: ", "Passed: ";

@@ -1,28 +1,25 @@
-//! What is saved of a session, and under which key.
+//! What is saved of a session.
 
 use serde::{Deserialize, Serialize};
-use sha2::{Digest, Sha256};
 use std::rc::Rc;
-use tsunagu_protocol::{Drafts, INTRO, Permalink};
+use tsunagu_protocol::{Drafts, Steps};
 
-/// The name of the challenge in which a reader writes a challenge of their own, starting from the
-/// template `docs/challenge.yaml`. The names of the other challenges that they write have this
-/// prefix.
-pub(crate) const PREVIEW: &str = "preview";
-/// The prefixes of the keys of work: the reader's own, and that which continues a link.
-const OWN: &str = "work.";
-const LINKED: &str = "link.";
+/// The version of the JSON of a [`Work`]. A change of its meaning needs a new one. A new field does
+/// not, because a release that does not know a field leaves the whole record alone.
+const VERSION: u32 = 5;
 /// The number of lines that the prompt recalls.
 const HISTORY: usize = 200;
 
 /// Everything that the reader has done in one challenge.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-#[serde(default)]
+#[serde(default, deny_unknown_fields)]
 pub(crate) struct Work {
-    /// The [`FORMAT_VERSION`](tsunagu_protocol::FORMAT_VERSION) with which `steps` was encoded.
+    /// The [`VERSION`] with which it was stored.
     pub(crate) version: u32,
     /// The encoded inputs that the engine has completed. Empty if there are none.
     pub(crate) steps: Rc<str>,
+    /// The digest of the result that the reader last saw. Empty if it is unknown.
+    pub(crate) digest: Rc<str>,
     /// The [stage](tsunagu_protocol::Reply::Stage) at which opening this work had to be stopped.
     /// Later replays stop before that stage.
     pub(crate) stop_at: Option<usize>,
@@ -39,8 +36,9 @@ pub(crate) struct Work {
     pub(crate) received: Option<Received>,
 }
 
-/// What is needed to reopen a challenge that the reader has received in a link or a file.
+/// What is needed to reopen work that started from a link or a challenge file.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Received {
     /// Its permalink.
     pub(crate) link: String,
@@ -49,6 +47,7 @@ pub(crate) struct Received {
 
 /// The file of a challenge that the reader is writing.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Source {
     /// The text in the editor.
     pub(crate) edited: Rc<str>,
@@ -69,17 +68,55 @@ impl Source {
 }
 
 impl Work {
-    /// Parses the JSON that is stored under `key`. Returns `None` if it is not a `Work`, or is not
-    /// allowed under that key.
-    pub(crate) fn parse(key: &str, json: &str) -> Option<Work> {
-        let work: Work = serde_json::from_str(json).ok()?;
-        // An imported file must not pass off its own challenge as a built-in one.
-        let is_in_place = work.source.is_none() || key.starts_with(&own_key(PREVIEW));
-        (is_in_place && [OWN, LINKED].iter().any(|prefix| key.starts_with(prefix))).then_some(work)
+    /// Returns `None` if the JSON is not a `Work`, or its steps cannot be decoded.
+    pub(crate) fn parse(json: &str) -> Option<Work> {
+        let mut work: Work = serde_json::from_str(json).ok()?;
+        if !work.steps.is_empty() && Steps::decode(&work.steps)?.inputs.is_empty() {
+            work.steps = Rc::default();
+        }
+        Some(work)
     }
 
-    pub(crate) fn to_json(&self) -> String {
-        serde_json::to_string(self).expect("the keys of its maps are strings")
+    /// Returns the work as this release stores it.
+    pub(crate) fn in_current_version(&self) -> Work {
+        Work {
+            version: VERSION,
+            ..self.clone()
+        }
+    }
+
+    /// Returns whether a later release has stored it.
+    pub(crate) fn is_newer(&self) -> bool {
+        self.version > VERSION
+    }
+
+    /// Returns whether the reader has run, typed or written nothing.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.steps.is_empty()
+            && self.drafts.values().all(|draft| draft.text.is_empty())
+            && self.history.is_empty()
+            && self.line.trim().is_empty()
+            && self.source.is_none()
+    }
+
+    /// Returns whether the engine shows the same for both.
+    pub(crate) fn has_same_session(&self, other: &Work) -> bool {
+        let texts = |work: &Work| {
+            let source = work.source.as_ref();
+            source.map(|it| (it.edited.clone(), it.previewed.clone()))
+        };
+        self.steps == other.steps && self.drafts == other.drafts && texts(self) == texts(other)
+    }
+
+    /// Returns whether the reader has run and typed the same in both.
+    pub(crate) fn has_same_input(&self, other: &Work) -> bool {
+        self.has_same_session(other) && self.history == other.history && self.line == other.line
+    }
+
+    /// Returns whether it knows the last command of `earlier`, as work that continues it does.
+    pub(crate) fn continues(&self, earlier: &Work) -> bool {
+        let last = earlier.history.last();
+        last.is_none_or(|line| self.history.contains(line))
     }
 
     /// Puts a command at the prompt. The text that it replaces goes into the history, unless the
@@ -99,81 +136,6 @@ impl Work {
             history.drain(..history.len().saturating_sub(HISTORY));
         }
     }
-}
-
-/// Identifies the challenge to open, and where the reader's work on it is saved. It is derived from
-/// the `challenge` and `state` properties of the playground.
-#[derive(Clone, Default)]
-pub(crate) struct Target {
-    /// Identifies the challenge, in the form of a [`Permalink::start`]. For a built-in challenge,
-    /// this is its name.
-    pub(crate) name: Rc<str>,
-    /// The storage key of the work. Each link that carries inputs or a challenge file has its own
-    /// key.
-    pub(crate) key: Rc<str>,
-    pub(crate) is_embedded: bool,
-    /// The encoded inputs in the link.
-    pub(crate) steps: Rc<str>,
-}
-
-impl Target {
-    /// Creates the target. Without a challenge or a link, it selects `last`, the challenge that was
-    /// open last, or else the introduction.
-    pub(crate) fn new(challenge: &str, link: Permalink<'_>, last: Option<String>) -> Target {
-        let is_embedded = challenge.contains([':', '\n']);
-        let name = match (challenge, link.start) {
-            ("", "") => last.unwrap_or(INTRO.into()),
-            _ if is_embedded => hash(challenge),
-            ("", name) | (name, _) => name.into(),
-        };
-        // A link with another start belongs to another playground on the same page. A preview
-        // exists only in this browser.
-        let has_steps = name == link.start && !name.starts_with(PREVIEW);
-        let link = Permalink {
-            start: &name,
-            steps: if has_steps { link.steps } else { "" },
-        };
-        let key = match link.steps.is_empty() && !name.starts_with(Permalink::PACKED) {
-            true => own_key(&name),
-            false => format!("{LINKED}{}", hash(&link.to_string())),
-        };
-        Target {
-            name: link.start.into(),
-            key: key.into(),
-            is_embedded,
-            steps: link.steps.into(),
-        }
-    }
-
-    /// Returns the permalink that selects it.
-    pub(crate) fn link(&self) -> String {
-        let (start, steps) = (&*self.name, &*self.steps);
-        Permalink { start, steps }.to_string()
-    }
-
-    /// Returns whether the link contains the compressed challenge file, rather than only a name.
-    pub(crate) fn is_shared(&self) -> bool {
-        self.name.starts_with(Permalink::PACKED)
-    }
-
-    pub(crate) fn is_own(&self) -> bool {
-        *self.key == own_key(&self.name)
-    }
-}
-
-/// Returns the storage key of the reader's own work on the challenge `name`. Work that continues
-/// from a link with inputs or a challenge file is stored under another key.
-pub(crate) fn own_key(name: &str) -> String {
-    format!("{OWN}{name}")
-}
-
-/// Returns a truncated SHA-256 in hexadecimal. With a mere checksum, a link could be crafted to
-/// have the storage key of another link.
-pub(crate) fn hash(text: &str) -> String {
-    Sha256::digest(text)[..12]
-        .iter()
-        .map(|it| format!("{it:02x}"))
-        .collect()
 }
 
 #[cfg(test)]

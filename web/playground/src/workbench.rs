@@ -1,6 +1,7 @@
 //! The overall layout of the playground, and the place of each pane in it. `layout.css` arranges
 //! the panes.
 
+use crate::backup::import_button;
 use crate::course::{self, Course};
 use crate::editor::Editor;
 use crate::headline::Headline;
@@ -67,7 +68,9 @@ fn intro(pane: &PaneProps, expand: Option<Html>) -> Html {
             <Headline ..pane.clone() />
             { recording(&state.view, &state.playback, state.props.lang) }
             if state.can_choose() {
-                { course::link(pane, EXAMPLE, state.text(Text::SkipIntro)) }
+                <div class="exits">
+                    { course::link(pane, EXAMPLE, state.text(Text::SkipIntro)) }{ import_button(pane) }
+                </div>
             }
             { expand }
         </>
@@ -125,9 +128,9 @@ fn header(
                 // English has spaces, and would only break inside a name such as StatefulSet.
                 if state.props.lang == Lang::Ja { { with_word_breaks(&title) } } else { { &title } }
             </h2>
-            if state.can_choose() {
+            if state.can_choose() || state.has_other_records || !state.is_saved {
                 <Button action="course" pressed={state.screen.panel == Some(Panel::Course)} onclick={toggle(Panel::Course)}>
-                    { state.text(Text::Challenges) }
+                    { state.text(if state.can_choose() { Text::Challenges } else { Text::SavedWork }) }
                 </Button>
             }
             <Toolbar
@@ -201,10 +204,6 @@ fn notices(
     let conditions = [
         (state.view.is_full, Text::Full),
         (!state.is_saved, Text::NotSaved),
-        (
-            !state.is_restored && state.work.stop_at.is_none(),
-            Text::NotRestored,
-        ),
     ];
     let texts = conditions
         .into_iter()
@@ -222,6 +221,9 @@ fn notices(
         <>
             for text in state.error.iter().chain(&oversized).map(String::as_str).chain(texts) {
                 <p class="notice">{ text }</p>
+            }
+            if let Some(text) = &state.notice {
+                <p class="notice" tabindex="0">{ text }</p>
             }
             if let Some(text) = state.load_error.as_deref().or(stopped) {
                 <p class="notice">{ text }{ " " }{ replaceable_button(Label::Retry.text(lang), Action::Restart, dispatch) }</p>

@@ -60,7 +60,7 @@ pub(super) fn files_named<'a>(root: Option<&'a Inode>, name: &str) -> Vec<&'a Da
 
 /// Returns the largest files below a directory, with their names. If some of the files are database
 /// tables, only tables are returned, because the other files are the server's internals.
-pub(super) fn valuable_files(root: &Inode) -> Vec<(String, &Data)> {
+pub(crate) fn valuable_files(root: &Inode) -> Vec<(String, &Data)> {
     let mut files = root.files();
     if files.iter().any(|(_, file)| has_rows(file)) {
         files.retain(|(_, file)| has_rows(file));

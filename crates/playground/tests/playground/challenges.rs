@@ -508,11 +508,8 @@ fn the_steps_of_a_guided_challenge_count_in_order() {
     let mut repeated = play("first-volume", &steps[..1]);
     repeated.undo();
     repeated.push(Input::Run(steps[0].clone()));
-    let replayed = start("first-volume").replay(&repeated.encode(), |_| true);
-    assert_eq!(
-        replayed.expect("it replays").progress().completed_steps(),
-        1
-    );
+    let replayed = super::replayed(start("first-volume"), &repeated.encode());
+    assert_eq!(replayed.progress().completed_steps(), 1);
     // The manifest with the volume does not exist before its step.
     for (order, done) in [(&[2, 0][..], 1), (&[1, 0], 1), (&[0, 1, 2, 4, 5], 3)] {
         let lines = Vec::from_iter(order.iter().map(|it| &steps[*it]));
@@ -774,4 +771,16 @@ fn solution(name: &str) -> Vec<String> {
         .iter()
         .map(|it| it.input().line().into())
         .collect()
+}
+
+#[test]
+fn a_file_without_a_version_is_version_1_and_a_newer_one_says_so() {
+    let parse = |keys| {
+        tsunagu_playground::Challenge::parse(&format!("{{title: t, description: d, {keys}}}")).err()
+    };
+    assert_eq!([parse(""), parse("version: 1")], [None, None]);
+    for keys in ["version: 2", "timer: 60, version: 2"] {
+        let expected = "version: a file of version 2 needs a newer Tsunagu";
+        assert_eq!(parse(keys).as_deref(), Some(expected));
+    }
 }

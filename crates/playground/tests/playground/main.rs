@@ -13,6 +13,7 @@ mod workspace;
 use std::fs;
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{Challenge, Input, Session, Status, Terminal, limits};
+use tsunagu_protocol::Steps;
 use tsunagu_tests::stride;
 
 const APP: &str = include_str!("../transcripts/app.yaml");
@@ -27,6 +28,11 @@ fn source(name: &str) -> &'static str {
 
 fn start(name: &str) -> Session {
     Session::start(source(name), Lang::En).expect(name)
+}
+
+fn replayed(mut session: Session, steps: &str) -> Session {
+    assert!(session.replay(Steps::decode(steps).expect("valid steps"), |_| true));
+    session
 }
 
 /// Starts a challenge that has only these fields.
@@ -248,23 +254,17 @@ fn a_link_restores_every_moment() {
     session.push(Input::Run("k apply -f new.yaml".into()));
     for position in (0..=session.entries().len()).step_by(stride(2)) {
         session.seek(position);
-        let replay = start("example")
-            .replay(&session.encode(), |_| true)
-            .expect("a valid link");
+        let replay = replayed(start("example"), &session.encode());
+        assert_eq!(replay.result(), session.result(), "{position}");
         assert_eq!(
             dump(replay.terminal()),
             dump(session.terminal()),
             "{position}"
         );
     }
-    let link = session.encode();
-    assert!(
-        start("example")
-            .replay(&link[..link.len() - 4], |_| true)
-            .is_none()
-    );
-    let first = start("example").replay(&link, |number| number < 2);
-    assert_eq!(first.expect("a valid link").entries().len(), 1);
+    let (mut first, steps) = (start("example"), Steps::decode(&session.encode()));
+    first.replay(steps.expect("valid steps"), |number| number < 2);
+    assert_eq!(first.entries().len(), 1);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! What the reader has typed survives everything but an explicit overwrite.
 
-use super::start;
+use super::{replayed, start};
 use tsunagu_playground::{Challenge, Input, Session, Status, Workspace, limits};
 
 fn open(lines: &[&str]) -> Workspace {
@@ -18,9 +18,7 @@ fn run(workspace: &mut Workspace, line: &str) -> String {
 }
 
 fn replay(steps: &str) -> Session {
-    start("one-file")
-        .replay(steps, |_| true)
-        .expect("valid steps")
+    replayed(start("one-file"), steps)
 }
 
 #[test]
@@ -100,6 +98,60 @@ fn a_command_replaces_a_draft_until_it_is_undone() {
     run(&mut workspace, "k cordon node-a");
     for _ in 0..5 {
         assert_eq!(run(&mut workspace, "cat new.txt"), "typed again\n");
+    }
+}
+
+#[test]
+fn a_renamed_file_survives_a_reset_although_its_old_name_is_used_again() {
+    let mut workspace = open(&[]);
+    for (text, line) in [
+        ("a PVC", "mv new-1.yaml claim.yaml"),
+        (
+            "a pod",
+            "mv claim.yaml pvc.yaml; mkdir pods; mv new-1.yaml pods/web.yaml",
+        ),
+        ("another PVC", "mv new-1.yaml pvc.yaml"),
+    ] {
+        workspace.edit("new-1.yaml", text);
+        run(&mut workspace, line);
+    }
+    assert_eq!(workspace.files()["pvc.yaml"], "another PVC");
+
+    workspace.session_mut().seek(0);
+    run(&mut workspace, "k cordon node-a");
+    assert_eq!(
+        run(&mut workspace, "grep '' pvc.yaml pods/web.yaml new-1.yaml"),
+        "pvc.yaml:a PVC\npods/web.yaml:a pod\nnew-1.yaml:another PVC\n"
+    );
+}
+
+#[test]
+fn a_paste_of_any_size_leaves_steps_that_replay() {
+    let workspace = open(&["k cordon node-a", &"語".repeat(3 * limits::TEXT_BYTES)]);
+    let session = replay(&workspace.session().encode());
+    assert!(
+        session.entries()[1]
+            .output
+            .text
+            .contains("more than 64000 bytes")
+    );
+}
+
+#[test]
+fn the_digest_follows_phases_bindings_and_files_but_not_wording_or_time() {
+    let digest = |lines| open(lines).session().digest();
+    for (lines, is_same) in [
+        (
+            &["k get pods", "sleep 1m", "k label node node-a a=b"][..],
+            true,
+        ),
+        (&["k get events > events.txt"], true),
+        (&["k exec db-0 -- sed -i s/1/2/ /data/orders.txt"], false),
+        (&["k exec db-0 -- cp /data/orders.txt /tmp"], false),
+        (&["k drain node-a"], false),
+        (&["k run web --image nginx"], false),
+    ] {
+        assert_eq!(digest(lines) == digest(&[]), is_same, "{lines:?}");
     }
 }
 
@@ -246,7 +298,6 @@ fn saved_work_keeps_replaying() {
         ("stuck-rollout", include_str!("../saved/stuck-rollout.json")),
     ] {
         let work: serde_json::Value = serde_json::from_str(json).expect(name);
-        assert_eq!(work["version"], tsunagu_protocol::FORMAT_VERSION, "{name}");
         // Other objects come and go first, as they would after a change to a controller.
         let plain = start(name);
         let challenge = Challenge::parse(super::source(name)).expect(name);
@@ -255,9 +306,7 @@ fn saved_work_keeps_replaying() {
         let output = busy.run("k expose pod other --port 80; k delete pod,svc other");
         assert_eq!(output.status, Status::Success);
         for session in [Session::new(challenge, busy), plain] {
-            let session = session
-                .replay(work["steps"].as_str().expect(name), |_| true)
-                .expect(name);
+            let session = replayed(session, work["steps"].as_str().expect(name));
             assert_eq!(
                 session.entries().len(),
                 work["history"].as_array().expect(name).len(),

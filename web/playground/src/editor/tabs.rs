@@ -26,8 +26,9 @@ pub(super) fn tabs(
         .collect();
     names.retain(|name| !is_awaited || *name == file.name);
     let mut new_names = (1..).map(|number| format!("new-{number}.yaml"));
+    // The draft of a deleted file returns with Undo or Reset.
     let new_name = new_names
-        .find(|name| state.file(name).is_none())
+        .find(|name| state.file(name).is_none() && !state.work.drafts.contains_key(name))
         .unwrap_or_default();
     let original = original(state, file).filter(|original| **original != *file.text);
     html! {

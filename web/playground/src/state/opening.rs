@@ -1,20 +1,19 @@
 //! Opens the challenge that the [`PlaygroundProps`] select, and has the engine replay the reader's
-//! saved [`Work`](crate::work::Work) on it. This is repeated after a failure, or when another tab
-//! has changed the work.
+//! saved [`Work`](crate::work::Work) on it. This is repeated after a failure.
 
 use super::{Context, Effect, Field, News, Pane, Playback, SOURCE, Screen, State};
+use crate::PlaygroundProps;
+use crate::target::Target;
 use crate::text::Text;
-use crate::work::{Received, Source, Target};
-use crate::{PlaygroundProps, storage};
+use crate::work::{Received, Source};
 use std::rc::Rc;
-use tsunagu_protocol::{FORMAT_VERSION, Opening, Permalink, Request, Start, Task, Update};
+use tsunagu_protocol::{Opening, Permalink, Request, Start, Status, Task, Update};
 
 impl State {
     /// Returns the state of a first screen that is rendered at build time.
     pub(crate) fn prerendered(props: &PlaygroundProps, opened: Option<(Task, Update)>) -> State {
-        let link = Permalink::parse(&props.state).unwrap_or_default();
         let mut state = State {
-            target: Target::new(&props.challenge, link, None),
+            target: Target::new(&props.challenge, &props.state, None),
             ..State::new(props)
         };
         if let Some((task, update)) = opened {
@@ -26,20 +25,14 @@ impl State {
 
     /// Loads the work that the properties select, and asks the engine to open it.
     pub(super) fn open(&mut self, props: PlaygroundProps, cx: &Context<'_>) {
-        let link = Permalink::parse(&props.state);
-        let last = cx.browser.load(storage::LAST);
-        let target = Target::new(&props.challenge, link.unwrap_or_default(), last);
-        let is_other = target.key != self.target.key;
-        self.error = link
-            .is_none()
-            .then(|| Text::OtherVersion.text(props.lang).into());
-        self.work = cx.load_work(&target.key).unwrap_or_default();
-        (self.props, self.target) = (props, target);
-        if self.props.state.is_empty() && self.can_choose() {
-            // Another tab can change what was open last.
-            self.props.state = self.target.name.clone().into();
-        }
-        if is_other {
+        let target = Target::new(&props.challenge, &props.state, cx.storage.last().as_deref());
+        // The result of an import in the introduction is shown in the challenge that it leads to.
+        self.notice = self.notice.take().filter(|_| self.is_intro());
+        (self.props, self.target, self.error) = (props, target, None);
+
+        let earlier = self.record.key.clone();
+        self.load(cx);
+        if self.record.key != earlier {
             self.clear_screen(cx);
         }
         self.replay();
@@ -68,21 +61,19 @@ impl State {
         }
     }
 
-    pub(super) fn reopen(&mut self, cx: &Context<'_>) {
-        self.open(self.props.clone(), cx);
-    }
-
-    /// Returns whether another tab or an import has changed the saved work.
-    pub(super) fn is_outdated(&self, cx: &Context<'_>) -> bool {
-        !self.is_intro()
-            && cx
-                .load_work(&self.target.key)
-                .is_some_and(|saved| saved != self.work)
-    }
-
-    /// Drops the pending requests, and asks the engine to start the challenge and replay the saved
-    /// inputs, or else those in the link.
+    /// Drops the pending requests, and asks the engine to open the work.
     pub(super) fn replay(&mut self) {
+        if self.queue.has_input() {
+            self.report(Text::Dropped);
+        }
+        (self.load_error, self.is_following) = (None, false);
+        self.queue.clear();
+        self.request_opening();
+    }
+
+    /// Asks the engine to start the challenge and replay the saved inputs, or else those in the
+    /// link.
+    pub(super) fn request_opening(&mut self) {
         let start = if self.target.is_embedded {
             Start::Embedded(self.props.challenge.as_str().into())
         } else if self.is_preview() {
@@ -90,24 +81,21 @@ impl State {
         } else {
             Start::Named(self.target.name.clone())
         };
-        self.is_restored = self.work.stop_at.is_none();
-        let steps = if self.work.steps.is_empty() {
-            self.target.steps.clone()
-        } else if self.work.version == FORMAT_VERSION {
-            self.work.steps.clone()
-        } else {
-            self.is_restored = false;
-            Rc::default()
+        let steps = match self.work.steps.is_empty() {
+            true => &self.target.steps,
+            false => &self.work.steps,
         };
-        if self.queue.has_input() {
-            self.report(Text::Dropped);
+        // Until the engine answers, an edit must not start from an older text than the saved one.
+        for (name, draft) in self.work.drafts.iter().filter(|it| it.1.until.is_none()) {
+            if let Some(text) = self.files.get_mut(name) {
+                *text = draft.text.clone();
+            }
         }
-        (self.load_error, self.playback) = (None, Playback::default());
-        self.queue.clear();
+        self.playback = Playback::default();
         self.queue.push(Request::Open(Opening {
             lang: self.props.lang.tag().into(),
             start,
-            steps,
+            steps: steps.clone(),
             drafts: self.work.drafts.clone(),
             stop_at: self.work.stop_at,
         }));
@@ -122,7 +110,8 @@ impl State {
         if let Some(source) = &mut self.work.source {
             *source = Source::new(&source.edited);
         }
-        (self.work.steps, self.screen.pane) = (Rc::default(), Pane::Task);
+        (self.work.steps, self.work.digest) = Default::default();
+        self.screen.pane = Pane::Task;
         self.restart(cx);
     }
 
@@ -132,51 +121,88 @@ impl State {
         self.replay();
     }
 
-    /// Handles the engine's reply to [`State::replay`].
+    /// Handles the engine's reply to [`State::request_opening`].
     pub(super) fn opened(&mut self, task: Rc<Task>, update: Update, cx: &mut Context<'_>) {
-        if update.is_rejected && self.work.steps.is_empty() {
-            self.report(Text::InvalidLink);
-        } else if update.is_rejected {
-            self.is_restored = false;
-        }
         (self.task, self.is_open) = (task, true);
+        let (is_rejected, replayed) = (update.is_rejected, update.view.input_count);
+        self.show(update);
+
+        let is_bad_link = is_rejected && replayed == 0 && self.work.steps.is_empty();
+        if (is_bad_link || !self.task.has_started) && Permalink::is_newer(&self.target.code) {
+            self.report(Text::NewerLink);
+        } else if is_bad_link {
+            self.report(Text::InvalidLink);
+        } else if is_rejected {
+            self.work.stop_at = Some(replayed + 1);
+            self.save(cx);
+        }
         if self.task.source.is_none() {
             self.error = self.error.take().or(self.task.error.clone());
         }
-        self.add_to_course(cx);
+
+        let must_be_listed = self.note_origin();
+        // Two tabs that saved what they follow would never come to rest.
+        if self.is_following {
+            return;
+        }
+        let is_whole = self.task.has_started && !is_rejected && self.work.stop_at.is_none();
+        let is_told = is_whole && self.compare_result();
+        if (must_be_listed || is_told) && !self.work.is_newer() {
+            self.save(cx);
+        }
+        self.mark_if_solved(cx);
         if self.target.is_own() && self.error.is_none() {
             self.remember_as_last(cx);
         }
-        self.show(update);
     }
 
-    /// Saves what the list of challenges needs for one that is not built in.
-    fn add_to_course(&mut self, cx: &mut Context<'_>) {
-        let Task {
-            title,
-            source,
-            has_started,
-            ..
-        } = &*self.task;
-        if let Some(text) = source {
+    /// Notes in the work what the list of challenges needs to name and open it. Returns whether it
+    /// must be listed even if the reader does nothing more.
+    fn note_origin(&mut self) -> bool {
+        let (task, target) = (&self.task, &self.target);
+        if let Some(text) = &task.source {
+            let is_template = self.work.source.is_none();
             let source = self.work.source.get_or_insert_with(|| Source::new(text));
-            if *has_started || source.title.is_empty() {
-                source.title = title.clone();
+            if task.has_started || source.title.is_empty() {
+                source.title = task.title.clone();
             }
-        } else if self.target.is_shared() && self.error.is_none() {
-            let (link, title) = (self.target.link(), title.clone());
-            self.work.received = Some(Received { link, title });
-        } else {
-            return;
+            return !is_template;
         }
-        self.save(cx);
+        let is_listed = target.is_own() && (target.is_embedded || self.listing().is_some());
+        let is_received = task.has_started && !is_listed;
+        if is_received {
+            let (link, title) = (target.code.to_string(), task.title.clone());
+            self.work.received = Some(Received { link, title });
+        }
+        is_received && (target.is_shared() || !self.work.is_empty())
     }
 
-    /// Records this challenge as the last one, which the playground opens if its URL names no
-    /// challenge.
-    pub(super) fn remember_as_last(&self, cx: &mut Context<'_>) {
-        if self.can_choose() && !self.is_intro() && self.target.steps.is_empty() {
-            cx.remember(storage::LAST, &self.target.name);
-        }
+    /// Tells the reader if the replay has another result than the one that was saved or sent.
+    /// Returns whether it has. The work then has the new digest, so that they are told only once.
+    fn compare_result(&mut self) -> bool {
+        let is_from_link = self.work.steps.is_empty() && self.work.digest.is_empty();
+        let expected = if is_from_link {
+            &self.target.digest
+        } else {
+            &self.work.digest
+        };
+        let notice = if self.view.input_count == 0 || *expected == self.digest {
+            return false;
+        } else if !expected.is_empty() {
+            Text::ResultDiffers
+        } else if self
+            .view
+            .entries
+            .iter()
+            .any(|entry| entry.status == Status::Failure)
+        {
+            // The first releases stored no digest. A failure is the only sign of a difference.
+            Text::ResultMayDiffer
+        } else {
+            return false;
+        };
+        self.work.digest = self.digest.clone();
+        self.notify(notice);
+        true
     }
 }

@@ -5,16 +5,16 @@
 //! an input that never completes, and [`Work::stop_at`] then records where the replay must stop.
 
 use super::{Context, Effect, Engine, Field, News, Pane, Playback, Position, SOURCE, State};
-use crate::storage;
+use crate::storage::Record;
+use crate::target::{PREVIEW, hash, own_key};
 use crate::text::Text;
-use crate::work::{PREVIEW, Source, Work, hash, own_key};
+use crate::work::{Source, Work};
 use crate::worker::TICK;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use tsunagu_protocol::picture::Frame;
 use tsunagu_protocol::{
-    Change, Draft, Entry, FORMAT_VERSION, Input, Permalink, Progress, Reply, Request, Status,
-    Update, View,
+    Change, Draft, Entry, Input, Permalink, Progress, Reply, Request, Status, Update, View,
 };
 
 /// The lines of output that a narrow screen has room for below another pane.
@@ -37,12 +37,6 @@ pub(crate) enum Signal {
 impl State {
     pub(super) fn receive(&mut self, signal: Signal, cx: &mut Context<'_>) {
         match signal {
-            // A hidden page has not followed another tab, and must not save over its work.
-            Signal::Reply(Reply::Opened { .. } | Reply::Changed(_) | Reply::Recorded(_))
-                if self.is_outdated(cx) =>
-            {
-                self.reopen(cx);
-            }
             Signal::Started => self.queue.engine = Engine::Idle,
             Signal::NotLoaded(reason) => {
                 self.give_up(format!("{} ({reason})", self.text(Text::NotLoaded)), cx);
@@ -69,9 +63,6 @@ impl State {
     /// but a link can. The queued inputs are dropped too, because they may depend on the input that
     /// was stopped.
     pub(super) fn recover(&mut self, cause: Text, cx: &mut Context<'_>) {
-        if self.is_outdated(cx) {
-            return self.reopen(cx);
-        }
         let mut error = self.text(cause).to_owned();
         if let Some(Request::Open(opening)) = self.queue.requests.front() {
             // If leaving out an input has not helped, the challenge itself is to blame.
@@ -103,6 +94,8 @@ impl State {
         };
         match reply {
             Reply::Stage(stage) => (self.queue.stage, self.queue.stage_elapsed) = (stage, 0),
+            // Another tab or embed has changed the work again in the meantime.
+            Reply::Opened { .. } if self.queue.has(|it| matches!(it, Request::Open(_))) => {}
             Reply::Opened { task, update } => self.opened(task, update, cx),
             Reply::Changed(update) => self.changed(input, update, cx),
             Reply::Edited => {}
@@ -125,13 +118,7 @@ impl State {
                 self.work.drafts.clear();
                 self.preview(cx);
             }
-            Reply::Packed(start) => {
-                let link = Permalink {
-                    start: &start,
-                    steps: "",
-                };
-                self.choose(link.to_string().into(), cx);
-            }
+            Reply::Packed(start) => self.choose(Permalink::to(&start).to_string().into(), cx),
             Reply::Refused(error) => {
                 (self.error, self.screen.panel) = (Some(error), None);
                 self.restore_prompt(input, cx);
@@ -143,11 +130,17 @@ impl State {
     /// before, it opens with their saved work.
     fn open_new_challenge(&mut self, source: &Rc<str>, cx: &mut Context<'_>) {
         let name = format!("{PREVIEW}-{}", hash(source));
-        let work = cx.load_work(&own_key(&name)).unwrap_or_else(|| Work {
-            source: Some(Source::new(source)),
-            ..Work::default()
-        });
-        cx.save_work(&own_key(&name), &work);
+        let mut record = Record::open(cx.storage, &own_key(&name).into(), None);
+        if record.work().is_none() {
+            let source = Some(Source::new(source));
+            record.save(
+                cx.storage,
+                &Work {
+                    source,
+                    ..Work::default()
+                },
+            );
+        }
         self.choose(name.into(), cx);
     }
 
@@ -159,6 +152,7 @@ impl State {
             mut files,
             mut drafts,
             steps,
+            digest,
             ..
         } = update;
         for request in &self.queue.requests {
@@ -173,6 +167,7 @@ impl State {
             steps
         };
         (self.view, self.files, self.work.drafts) = (view, files, drafts);
+        self.digest = digest;
     }
 
     /// Handles the reply to a change. `input` is the reader's input, if the change was one.
@@ -180,10 +175,10 @@ impl State {
         self.end_playback();
         let (before, files) = (self.view.clone(), self.files.clone());
         let (is_change, frames) = (update.is_change, update.frames.clone());
-        self.is_restored |= is_change;
-        if self.is_restored {
-            (self.work.version, self.work.steps, self.work.stop_at) =
-                (FORMAT_VERSION, update.steps.clone(), None);
+        // After a replay that was stopped, the work keeps all of its steps until something changes.
+        if is_change || self.work.stop_at.is_none() {
+            (self.work.steps, self.work.digest, self.work.stop_at) =
+                (update.steps.clone(), update.digest.clone(), None);
         }
         self.restore_prompt(input.clone().filter(|_| update.is_rejected), cx);
         self.show(update);
@@ -194,7 +189,10 @@ impl State {
         self.work.used_hints |=
             has_asked && self.props.diagnose.is_some() && !before.progress.is_solved();
         self.save(cx);
-        self.remember_progress(cx);
+        self.mark_if_solved(cx);
+        if self.target.is_shared() {
+            self.remember_as_last(cx);
+        }
 
         if let Some(input) = &input {
             let is_applied = is_change && matches!(input, Input::Click(_));
@@ -223,18 +221,6 @@ impl State {
             self.end_playback();
         } else {
             self.playback.position = Position::Playing(0);
-        }
-    }
-
-    fn remember_progress(&self, cx: &mut Context<'_>) {
-        if self.target.is_shared() {
-            self.remember_as_last(cx);
-        }
-        if self.view.progress.is_solved()
-            && self.target.steps.is_empty()
-            && self.listing().is_some()
-        {
-            cx.remember(&storage::solved_key(&self.target.name), storage::SOLVED);
         }
     }
 

@@ -1,20 +1,62 @@
 //! The reducer, with the real engine and a stand-in for the browser.
 
+mod saving;
+
 use super::*;
-use crate::storage;
+use crate::storage::Backend;
+use std::cell::{Cell, RefCell};
 use tsunagu_engine::Engine as Simulator;
 use tsunagu_i18n::Lang;
 
-#[derive(Default)]
+/// Stands in for `localStorage`. Its clones share their values, as tabs do.
+#[derive(Clone, Default)]
+struct Disk {
+    values: Rc<RefCell<BTreeMap<String, String>>>,
+    is_full: Rc<Cell<bool>>,
+}
+
+impl Backend for Disk {
+    fn get(&self, key: &str) -> Option<String> {
+        self.values.borrow().get(key).cloned()
+    }
+
+    fn set(&self, key: &str, value: &str) -> bool {
+        if !self.is_full.get() {
+            self.values.borrow_mut().insert(key.into(), value.into());
+        }
+        !self.is_full.get()
+    }
+
+    fn keys(&self) -> Vec<String> {
+        self.values.borrow().keys().cloned().collect()
+    }
+}
+
 struct FakeBrowser {
-    storage: BTreeMap<String, String>,
+    storage: Storage,
     is_touch: bool,
     reduces_motion: bool,
 }
 
+impl FakeBrowser {
+    fn with(disk: &Disk) -> FakeBrowser {
+        FakeBrowser {
+            storage: Storage::new(disk.clone()),
+            is_touch: false,
+            reduces_motion: false,
+        }
+    }
+}
+
+impl Default for FakeBrowser {
+    fn default() -> FakeBrowser {
+        FakeBrowser::with(&Disk::default())
+    }
+}
+
 impl Browser for FakeBrowser {
-    fn load(&self, key: &str) -> Option<String> {
-        self.storage.get(key).cloned()
+    fn storage(&self) -> &Storage {
+        &self.storage
     }
 
     fn has_mouse(&self) -> bool {
@@ -44,12 +86,14 @@ impl Page {
         page
     }
 
+    /// Opens a new tab on this disk.
+    fn on(disk: &Disk, link: &str) -> Page {
+        Page::open(link, FakeBrowser::with(disk))
+    }
+
     fn dispatch(&mut self, action: Action) {
         for effect in self.state.update(action, &self.browser) {
             match effect {
-                Effect::SaveWork { key, json: value } | Effect::Remember { key, value } => {
-                    self.browser.storage.insert(key, value);
-                }
                 Effect::Navigate(link) => self.dispatch(Action::Open(props(&link))),
                 Effect::StartEngine => self.dispatch(Action::Engine(Signal::Started)),
                 Effect::StopEngine => {}
@@ -63,6 +107,25 @@ impl Page {
 
     fn run(&mut self, line: &str) {
         self.dispatch(Action::input(Input::Run(line.into())));
+    }
+
+    fn notice(&self) -> &str {
+        self.state.notice.as_deref().unwrap_or_default()
+    }
+
+    /// Returns the fragment that the link button copies.
+    fn link(&mut self) -> String {
+        self.dispatch(Action::Toggle(Panel::CopyLink));
+        let shared = self.state.shared.clone().expect("a link");
+        let link = tsunagu_protocol::Permalink {
+            start: shared
+                .challenge
+                .as_ref()
+                .map_or(&self.state.target.name, |it| &it.start),
+            steps: &shared.steps,
+            digest: &shared.digest,
+        };
+        link.to_string()
     }
 }
 
@@ -79,11 +142,7 @@ const TAINT: &str = "kubectl taint node node-a node.kubernetes.io/out-of-service
 fn the_outcome_waits_for_the_last_frame_but_is_saved_at_once() {
     let mut page = Page::open("dead-node", FakeBrowser::default());
     page.run(TAINT);
-    assert!(
-        page.browser
-            .load(&storage::solved_key("dead-node"))
-            .is_some()
-    );
+    assert!(page.browser.storage.is_solved("work.dead-node"));
     for position in 0..5 {
         assert_eq!(page.state.playback.position, Position::Playing(position));
         assert!(!page.state.progress().is_solved());
@@ -200,7 +259,7 @@ fn a_received_challenge_becomes_the_last_one_only_when_it_is_worked_on() {
         page.state.work.received.as_ref().map(|it| &*it.title),
         Some("Sent")
     );
-    assert_eq!(page.browser.load(storage::LAST).as_deref(), Some("example"));
+    assert_eq!(page.browser.storage.last().as_deref(), Some("example"));
     page.run("touch mine");
     let again = Page::open("", page.browser).state;
     assert!(again.task.title == "Sent" && again.files.contains_key("mine"));

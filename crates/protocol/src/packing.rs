@@ -1,12 +1,15 @@
 //! Compresses text for the fragment of a URL, with zlib and Base64.
 
-use crate::limits;
+use crate::SESSION_BYTES;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::{deflate, inflate};
 
 /// The default level of zlib.
 const LEVEL: u8 = 6;
+/// The size of the largest text, in bytes. JSON takes up to six bytes for one of a session, whose
+/// last input can exceed [`SESSION_BYTES`].
+const MAX_BYTES: usize = 7 * SESSION_BYTES;
 
 /// Encodes a text in letters, digits, `-` and `_`.
 #[must_use]
@@ -18,6 +21,6 @@ pub fn pack(text: &str) -> String {
 #[must_use]
 pub fn unpack(code: &str) -> Option<String> {
     let compressed = URL_SAFE_NO_PAD.decode(code).ok()?;
-    let bytes = inflate::decompress_to_vec_zlib_with_limit(&compressed, 2 * limits::TEXT_BYTES);
+    let bytes = inflate::decompress_to_vec_zlib_with_limit(&compressed, MAX_BYTES);
     String::from_utf8(bytes.ok()?).ok()
 }
