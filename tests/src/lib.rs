@@ -3,6 +3,7 @@
 
 pub mod fix_search;
 pub mod placements;
+pub mod stored;
 pub mod text;
 pub mod volume_fixture;
 

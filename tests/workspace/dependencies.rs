@@ -130,7 +130,7 @@ fn each_page_uses_only_its_crates_and_each_member_has_a_place() {
     assert_only_compiles(
         &playground,
         true,
-        &[MODEL, LESSONS, PLAYGROUND, &playground],
+        &[MODEL, LESSONS, PLAYGROUND, &playground, &["tests"]],
     );
     assert_only_compiles(&["web/playground"], false, &[MODEL, LESSONS]);
     let products = [

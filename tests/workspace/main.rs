@@ -9,4 +9,5 @@ mod fuzz;
 mod pages;
 mod sidecar_backoff;
 mod snapshot_round_trip;
+mod stored;
 mod support;

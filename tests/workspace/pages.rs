@@ -1,6 +1,6 @@
 //! Tests of the server-rendered HTML of the lessons.
 
-mod html;
+pub(crate) mod html;
 mod lessons;
 mod quorum;
 mod verdicts;

@@ -1,6 +1,7 @@
 //! The reducer, with the real engine and a stand-in for the browser.
 
 mod saving;
+mod stored;
 
 use super::*;
 use crate::storage::Backend;
