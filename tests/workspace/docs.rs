@@ -108,6 +108,18 @@ fn every_rule_of_the_volume_model_is_documented() {
 }
 
 #[test]
+fn every_documented_name_that_is_gone_has_an_upgrade_step() {
+    let gone = [
+        "'tsunagu-embed/vue'",
+        "components/tsunagu/vue.js",
+        "tsunagu/tsunagu.css",
+        "tsunagu/playground.css",
+        "role=\"status\"",
+    ];
+    assert_lists("CHANGELOG.md", gone.into_iter().map(Into::into));
+}
+
+#[test]
 fn npm_package_has_the_workspace_version() {
     let text = fs::read_to_string(root().join("web/embed/package.json")).unwrap();
     let package: serde_json::Value = serde_json::from_str(&text).unwrap();
