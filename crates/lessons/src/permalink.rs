@@ -8,8 +8,8 @@
 //!
 //! Postcard identifies fields and enum variants by position. Renaming them or appending a variant
 //! keeps existing links valid. Any other change to a serialized type needs a new [`VERSION`], and a
-//! step in `migration`. A link has the lowest version that can express it, so a figure whose
-//! encoding has not changed still opens in a book with an older copy of the embed.
+//! step in `migration`. The links of the other figures keep their version, so they still open in a
+//! book with an older copy of the embed.
 
 mod migration;
 pub mod text;
@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_has_the_lowest_version_that_can_express_it() {
+    fn only_a_moment_or_a_changed_encoding_raises_the_version() {
         let paused = Some(Moment {
             event: 3,
             offset: 250,

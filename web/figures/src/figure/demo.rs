@@ -108,6 +108,8 @@ impl<S: State> Demo<S> {
         if let Some(moment) = moment {
             self.is_result_pending = self.clock.is_some();
             self.play(Playback::PauseAt(moment));
+            // Animations follow the layout, which a figure lacks until its host has attached it.
+            self.has_played = false;
         }
         self
     }
@@ -229,7 +231,9 @@ impl<S: State> Demo<S> {
             Playback::Play => (now, true),
             Playback::Pause => (now, false),
             Playback::PauseAt(moment) => (clock.position_at(moment), false),
-            Playback::Advance(elapsed) => (now + elapsed, self.is_playing),
+            // A frame can arrive between a pause and the render that stops the frames.
+            Playback::Advance(_) if !self.is_playing => return None,
+            Playback::Advance(elapsed) => (now + elapsed, true),
             Playback::Next if clock.is_over() => (0, false),
             Playback::Next => (clock.span(event).end, self.is_playing),
         };

@@ -25,12 +25,17 @@ fn a_link_has_the_result_during_playback_and_the_moment_during_a_pause() {
     assert_eq!(playing.link(), result.code);
 
     let paused = play(playing, Playback::Pause);
+    assert_eq!(
+        play(paused.clone(), Playback::Advance(16)).link(),
+        paused.link()
+    );
     let opened = open(Rc::<Run>::default(), &paused.link());
     assert_eq!(
         (&opened.clock, opened.link()),
         (&paused.clock, paused.link())
     );
     assert!(opened.is_paused() && opened.suggestion().is_none());
+    assert!(opened.motion().0.is_empty());
 
     let finished = play(play(paused, Playback::Play), Playback::Advance(1_000_000));
     assert_eq!(finished.link(), result.code);
