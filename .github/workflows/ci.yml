@@ -21,6 +21,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # A test compares the samples in `tests/stored` with their history.
+          fetch-depth: 0
       - uses: ./.github/actions/setup
       - run: .ci/run
       - if: failure()
