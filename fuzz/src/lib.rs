@@ -133,6 +133,7 @@ pub fn playground_link(bytes: &[u8]) {
             start: Start::Named(start.into()),
             steps: steps.into(),
             drafts: [].into(),
+            digest: "".into(),
             stop_at: None,
         };
         let Reply::Opened { task, update } = engine.respond(Request::Open(opening), drop) else {

@@ -145,7 +145,7 @@ for (const [name, address] of new Set([
         await page.locator('.notices').innerText(),
         name.includes('compression')
           ? /^$|damaged|more than/
-          : /^$|crashed|reached its limit|some of them fail/,
+          : /^$|crashed|reached its limit|result may differ/,
       );
       await prompt(page).click();
       await page.keyboard.type('typed');

@@ -8,12 +8,14 @@ function serveDiagnoses(script, wasm, lang) {
   let loading;
   onmessage = async ({ data, ports: [port] }) => {
     try {
+      port.postMessage({ stage: 'loading' });
       if (typeof wasm_bindgen === 'undefined') importScripts(script);
       await (loading ??= wasm_bindgen({ module_or_path: wasm }));
-      port.postMessage(wasm_bindgen.answer(data, lang));
+      port.postMessage({ stage: 'running' });
+      port.postMessage({ answer: wasm_bindgen.answer(data, lang) });
     } catch {
       loading = undefined;
-      port.postMessage(undefined);
+      port.postMessage({});
     }
   };
 }
@@ -30,14 +32,17 @@ function diagnose(urls, question) {
   asked.postMessage(question, [port2]);
   return new Promise(resolve => {
     // Nothing reports that a worker has ended, so the next question starts a new one.
-    const timer = setTimeout(() => {
+    const giveUp = () => {
       asked.terminate();
       if (worker === asked) worker = undefined;
       resolve();
-    }, DIAGNOSIS_TIMEOUT_MS);
-    port1.onmessage = ({ data }) => {
+    };
+    let timer = setTimeout(giveUp, DIAGNOSIS_TIMEOUT_MS);
+    port1.onmessage = ({ data: { stage, answer } }) => {
+      // A download may take any time.
       clearTimeout(timer);
-      resolve(data);
+      if (stage === 'running') timer = setTimeout(giveUp, DIAGNOSIS_TIMEOUT_MS);
+      if (!stage) resolve(answer);
     };
   });
 }

@@ -178,8 +178,9 @@ impl Workspace {
         }
     }
 
-    /// Ends each draft whose file the last input has changed, unless it has renamed it. `before` has the files that this
-    /// input found, and `depth` is the [`Session::depth`] before they were saved.
+    /// Ends each draft whose file the last input has changed, and moves the draft of a renamed file.
+    /// `before` has the files that this input found, and `depth` is the [`Session::depth`] before
+    /// they were saved.
     fn end_overwritten_drafts(&mut self, before: &FileTexts, depth: usize) {
         let after = self.session.terminal().files();
         let end = self.session.entries().len();
@@ -191,23 +192,35 @@ impl Workspace {
                 draft.until = is_overwritten.then_some(end);
             }
         }
+        self.move_renamed_drafts(before, &after, end);
+    }
 
-        let changed = after
-            .iter()
-            .filter(|(name, text)| before.get(*name) != Some(text));
-        for (name, text) in changed {
-            let is_origin = |old_name: &String, draft: &Draft| {
-                draft.until == Some(end) && *draft.text == **text && !after.contains_key(old_name)
-            };
-            let origin = self
-                .drafts
-                .iter()
-                .find(|(old_name, draft)| is_origin(old_name, draft));
-            // If the new name has a draft too, both stay under their own names for a rewind.
-            if let Some((old_name, _)) = origin.filter(|_| !self.drafts.contains_key(name)) {
-                self.drafts.remove(&old_name.clone());
-                self.edit(name, text);
+    /// Gives the draft of each file that the entry `end` has removed to the files that have newly
+    /// got its text.
+    fn move_renamed_drafts(&mut self, before: &FileTexts, after: &FileTexts, end: usize) {
+        let mut removed = self.drafts.clone();
+        removed.retain(|name, draft| draft.until == Some(end) && !after.contains_key(name));
+        for (old_name, draft) in removed {
+            for (name, text) in after {
+                if **text == *draft.text && before.get(name) != Some(text) {
+                    self.drafts.remove(&old_name);
+                    self.set_aside(name, end);
+                    self.edit(name, text);
+                }
             }
+        }
+    }
+
+    /// Renames the draft of a file that another is replacing, as `mv --backup` would. It appears
+    /// only once the entry `end` is undone.
+    fn set_aside(&mut self, name: &str, end: usize) {
+        if let Some(mut draft) = self.drafts.remove(name).filter(|it| !it.text.is_empty()) {
+            let mut backup = format!("{name}~");
+            while self.drafts.contains_key(&backup) {
+                backup.push('~');
+            }
+            draft.until.get_or_insert(end);
+            self.drafts.insert(backup, draft);
         }
     }
 }

@@ -131,6 +131,8 @@ pub struct Opening {
     pub start: Start,
     /// The encoded inputs to replay, from [`Update::steps`]. Empty if there are none.
     pub steps: Rc<str>,
+    /// The digest of the result that the inputs had when they were stored. Empty if it is unknown.
+    pub digest: Rc<str>,
     /// The reader's drafts.
     pub drafts: Drafts,
     /// The [`Reply::Stage`] before which the replay stops, because an earlier worker did not
@@ -252,6 +254,8 @@ pub struct Update {
     pub steps: Rc<str>,
     /// The digest of the state that `steps` lead to.
     pub digest: Rc<str>,
+    /// For an [`Opening`], whether the replay differs from the session that was stored.
+    pub difference: Option<Difference>,
     /// Whether the request has added an input that changed something, rather than only reading or
     /// waiting.
     pub is_change: bool,
@@ -262,6 +266,16 @@ pub struct Update {
     /// Whether the session has rejected the inputs in the request, for example because it has
     /// reached its size limit. An [`Opening`] keeps the inputs before the first that is rejected.
     pub is_rejected: bool,
+}
+
+/// How a replay differs from the session that was stored.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Difference {
+    /// Its result has another digest.
+    Result,
+    /// No digest was stored, but the cluster takes another time to react to an input. The simulator
+    /// is deterministic, so it has changed.
+    Timing,
 }
 
 /// The parts of a link for somebody else.

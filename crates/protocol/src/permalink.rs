@@ -2,6 +2,9 @@
 
 use std::fmt;
 
+/// The number of hexadecimal digits in a digest.
+const DIGEST_LENGTH: usize = 8;
+
 /// The name of the introduction, which opens on a first visit.
 pub const INTRO: &str = "intro";
 /// The name of the challenge that is free play in the default cluster. Free play has no goal.
@@ -53,6 +56,12 @@ impl<'a> Permalink<'a> {
         };
         let mut parts = body.split('~');
         let [start, steps, digest] = [(); 3].map(|()| parts.next().unwrap_or_default());
+        // A chat program can cut the end off a link, or include the punctuation after it.
+        let is_hexadecimal = |digest: &&str| digest.bytes().all(|byte| byte.is_ascii_hexdigit());
+        let digest = digest
+            .get(..DIGEST_LENGTH)
+            .filter(is_hexadecimal)
+            .unwrap_or_default();
         Permalink {
             start,
             steps,

@@ -8,7 +8,7 @@ use tsunagu_figures::terminal::storage_cluster;
 use tsunagu_i18n::Lang;
 use tsunagu_playground::{Challenge, Session, TEMPLATE, Terminal, Workspace};
 use tsunagu_protocol::packing::unpack;
-use tsunagu_protocol::{Drafts, Input, Opening, Permalink, Start, Steps, Task, Update};
+use tsunagu_protocol::{Difference, Drafts, Input, Opening, Permalink, Start, Steps, Task, Update};
 
 impl Engine {
     /// Replaces the session. A challenge that does not start is shown as an empty cluster, with its
@@ -52,9 +52,14 @@ impl Engine {
             is_rejected = !steps.is_some_and(|steps| session.replay(steps, proceeds));
         }
 
+        let is_whole = !opening.steps.is_empty() && !is_rejected && opening.stop_at.is_none();
+        let difference = is_whole
+            .then(|| difference(&session, &opening.digest))
+            .flatten();
         let workspace = Workspace::new(session, opening.drafts);
         let update = Update {
             is_rejected,
+            difference,
             ..view::update(&workspace, workspace.session())
         };
         self.workspace = Ok(workspace);
@@ -89,6 +94,14 @@ pub fn prerender(name: &str, lines: &[&str], lang: Lang) -> (Task, Update) {
     }
     let workspace = Workspace::new(session.clone(), Drafts::new());
     (view::task(&session), view::update(&workspace, &session))
+}
+
+/// Compares a replay with the digest that was stored. The first releases stored none.
+fn difference(session: &Session, digest: &str) -> Option<Difference> {
+    match digest {
+        "" => (!session.has_own_timing()).then_some(Difference::Timing),
+        _ => (session.digest() != digest).then_some(Difference::Result),
+    }
 }
 
 /// Returns the file of a challenge that the receiver of a link would not have.

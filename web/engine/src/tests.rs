@@ -14,6 +14,7 @@ fn opening(start: &str) -> Opening {
         start: Start::Named(start.into()),
         steps: "".into(),
         drafts: [].into(),
+        digest: "".into(),
         stop_at: None,
     }
 }

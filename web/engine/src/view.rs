@@ -43,6 +43,7 @@ pub(crate) fn update_along(
         drafts: workspace.drafts().clone(),
         steps: session.encode().into(),
         digest: session.digest().into(),
+        difference: None,
         is_change: false,
         frames: steps::frames(&scene, trail),
         is_rejected: false,

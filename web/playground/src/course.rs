@@ -4,7 +4,7 @@
 use crate::backup::{backup, upload_button};
 use crate::state::{Action, Panel};
 use crate::storage::{self, Key, Storage};
-use crate::target::{LINKED, PREVIEW, Target, own_key, with_number};
+use crate::target::{PREVIEW, Target, own_key, with_number};
 use crate::text::Text;
 use crate::work::{Received, Work};
 use crate::{PaneProps, saved};
@@ -108,7 +108,6 @@ fn received(pane: &PaneProps, storage: &Storage, records: &mut Records) -> Html 
 }
 
 fn own(pane: &PaneProps, storage: &Storage, records: &mut Records) -> Html {
-    records.remove(&storage.default_key(&own_key(PREVIEW)));
     let mut items = Vec::new();
     records.retain(|key, work| {
         let written = work.as_ref().filter(|work| work.source.is_some());
@@ -154,7 +153,7 @@ fn other(pane: &PaneProps, key: &Key, work: Option<&Work>) -> Html {
     let note = match (work, code) {
         (None, _) => Some(Text::UnreadableMark),
         (_, None) => Some(Text::ElsewhereMark),
-        _ => key.name.starts_with(LINKED).then_some(Text::FromLinkMark),
+        _ => None,
     };
     html! {
         <li>

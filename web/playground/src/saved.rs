@@ -8,6 +8,7 @@ use crate::text::Text;
 use crate::work::Work;
 use std::collections::BTreeSet;
 use tsunagu_i18n::template::fill;
+use tsunagu_protocol::Permalink;
 
 /// The number of names in each line of an import's result.
 const NAMES: usize = 30;
@@ -17,11 +18,12 @@ const NAME_LENGTH: usize = 100;
 /// Returns the name of a record. `work` is `None` if it cannot be read.
 pub(crate) fn title(state: &State, key: &Key, work: Option<&Work>) -> String {
     let name = key.name.strip_prefix(OWN);
-    let listing = state.task.course.iter().find(|it| Some(&*it.name) == name);
-    let stored = work.and_then(|work| {
-        let written = work.source.as_ref().map(|source| &source.title);
-        written.or(work.received.as_ref().map(|received| &received.title))
-    });
+    let received = work.and_then(|work| work.received.as_ref());
+    let link = received.map(|received| Permalink::parse(&received.link));
+    let start = name.or(link.map(|link| link.start));
+    let listing = state.task.course.iter().find(|it| Some(&*it.name) == start);
+    let written = work.and_then(|work| work.source.as_ref());
+    let stored = (written.map(|it| &it.title)).or(received.map(|it| &it.title));
     let title = match listing
         .map(|it| &it.title)
         .or(stored.filter(|it| !it.is_empty()))
@@ -32,14 +34,18 @@ pub(crate) fn title(state: &State, key: &Key, work: Option<&Work>) -> String {
         None if name.is_some_and(|name| name.starts_with(PREVIEW)) => {
             state.text(Text::OwnChallenge)
         }
+        None if name.is_some_and(is_figure) => state.text(Text::FigureWork),
         None if work.is_some() => state.text(Text::EmbeddedWork),
         None => &key.name,
     };
-    let title: String = title.chars().take(NAME_LENGTH).collect();
-    match key.is_first() {
-        true => title,
-        false => format!("{title} ({})", key.number),
+    let mut title: String = title.chars().take(NAME_LENGTH).collect();
+    if link.is_some_and(|link| !link.steps.is_empty()) {
+        title += state.text(Text::FromLinkMark);
     }
+    if !key.is_first() {
+        title += &format!(" ({})", key.number);
+    }
+    title
 }
 
 /// Returns the link or the name that opens the challenge of a record, if this playground has one.
@@ -47,14 +53,19 @@ pub(crate) fn code<'a>(state: &'a State, key: &'a Key, work: &'a Work) -> Option
     if key.name == state.target.key {
         return Some(&state.target.code);
     }
-    // The name of a challenge that continues a figure is that figure's permalink.
     let is_known = |name: &&str| {
         work.source.is_some()
-            || name.contains('.')
+            || is_figure(name)
             || state.task.course.iter().any(|it| it.name == *name)
     };
     let own = key.name.strip_prefix(OWN).filter(is_known);
     own.or(work.received.as_ref().map(|received| &*received.link))
+}
+
+/// Returns whether this is the name of a challenge that continues a figure, which is that figure's
+/// permalink.
+fn is_figure(name: &str) -> bool {
+    name.contains('.')
 }
 
 /// Returns the result of an import, with one line for each [`Fate`] that occurs.

@@ -304,7 +304,10 @@ impl State {
             Action::Preview => self.preview(cx),
             Action::Refresh => self.refresh(cx),
             Action::Import(file) => self.import(&file, cx),
-            Action::Report(error) => self.report(error),
+            Action::Report(error) => {
+                self.notice = None;
+                self.report(error);
+            }
             Action::Leave
                 if self.queue.is_opening() && self.queue.stage_elapsed >= self.open_timeout() =>
             {

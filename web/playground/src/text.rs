@@ -20,8 +20,8 @@ tsunagu_i18n::texts! {
             "保存された後にシミュレーターかチャレンジが変わり、同じコマンドの結果が当時と異なる。",
             "The simulator or the challenge has changed since these commands were saved, and they now have a different result.";
         ResultMayDiffer:
-            "以前のバージョンで保存されたコマンドの中に、失敗するものがある。シミュレーターの修正により、結果が当時と異なるかもしれない。",
-            "An earlier version saved these commands, and some of them fail. The simulator may have been corrected since, so the result may differ.";
+            "保存された後にシミュレーターかチャレンジが変わったため、同じコマンドの結果が当時と異なるかもしれない。",
+            "The simulator or the challenge has changed since these commands were saved, so their result may differ.";
         NotSaved:
             "ブラウザのストレージが使えないか満杯のため、保存できていない作業がある。ページを閉じる前に、ファイルにエクスポートしよう。",
             "The browser's storage is blocked or full, so some of your work is not saved. Export it to a file before you close this page.";
@@ -77,7 +77,7 @@ tsunagu_i18n::texts! {
         ResetWarning:
             "すべてのコマンドを取り消す。「やり直す」で戻せるのは、次に何かを変更するまでだ。編集したファイルは残る。",
             "This undoes all your commands. Redo can bring them back only until you change something. Your edited files stay.";
-        FromLink: "リンクを開いている。自分の作業は別に保存されている。", "You have opened a link. Your own work is saved separately. ";
+        FromLink: "リンクを開いている。ここでの変更は、自分の作業とは別に保存される。", "You have opened a link. Changes here are saved apart from your own work. ";
         OwnWork: "自分の作業に戻る", "Return to it";
         ByOther:
             "Tsunagu ではない誰かが作ったチャレンジだ。コマンドを本物のクラスターでそのまま実行しないこと。",
@@ -108,16 +108,17 @@ tsunagu_i18n::texts! {
         ImportAdded: "追加した作業：", "Added: ";
         ImportUnreadable: "このバージョンでは読めなかった作業：", "This version could not read: ";
         ImportNotSaved: "ストレージに入らず、ページを閉じると消える作業：", "Not stored, so available only until you close this page: ";
-        ImportNothing: "このブラウザにない作業は、ファイルになかった。", "The file has no work that this browser lacks.";
+        ImportNothing: "ファイルの作業は、すべてこのブラウザにすでにある。", "This browser already has all the work in the file.";
         Separator: "、", "; ";
         More: "ほか {count} 件", "and {count} more";
         FileTooLarge: "ファイルが上限の 20 MB を超えている。", "The file is larger than the limit of 20 MB.";
         FileNotRead: "ファイルを読み込めなかった。", "The browser could not read the file.";
         SavedWork: "保存した作業", "Saved work";
         LinkedWork: "リンクから続けた作業", "Work continued from a link";
+        FigureWork: "図から続けた作業", "Work continued from a figure";
         EmbeddedWork: "ページに埋め込まれたチャレンジ", "A challenge embedded in a page";
         OwnChallenge: "自作のチャレンジ", "A challenge of your own";
-        FromLinkMark: "リンクの続き", "from a link";
+        FromLinkMark: "（リンクの続き）", ", continued from a link";
         ElsewhereMark: "元のリンクやページから開く", "open its link or page";
         UnreadableMark: "このバージョンでは読めない", "this version cannot read it";
         NotExport: "エクスポートしたファイルではない。", "This is not an exported file.";

@@ -2,10 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
-use tsunagu_protocol::{Drafts, Steps};
+use tsunagu_protocol::{Draft, Drafts, Steps};
 
 /// The version of the JSON of a [`Work`]. A change of its meaning needs a new one. A new field does
-/// not, because a release that does not know a field leaves the whole record alone.
+/// not, because a [guarded](Work::is_guarded) release leaves a record with an unknown field alone.
 const VERSION: u32 = 5;
 /// The number of lines that the prompt recalls.
 const HISTORY: usize = 200;
@@ -16,6 +16,9 @@ const HISTORY: usize = 200;
 pub(crate) struct Work {
     /// The [`VERSION`] with which it was stored.
     pub(crate) version: u32,
+    /// Whether the release that stored it checks what it overwrites. The first releases did not, and
+    /// they drop this field.
+    pub(crate) is_guarded: bool,
     /// The encoded inputs that the engine has completed. Empty if there are none.
     pub(crate) steps: Rc<str>,
     /// The digest of the result that the reader last saw. Empty if it is unknown.
@@ -81,6 +84,7 @@ impl Work {
     pub(crate) fn in_current_version(&self) -> Work {
         Work {
             version: VERSION,
+            is_guarded: true,
             ..self.clone()
         }
     }
@@ -113,10 +117,27 @@ impl Work {
         self.has_same_session(other) && self.history == other.history && self.line == other.line
     }
 
-    /// Returns whether it knows the last command of `earlier`, as work that continues it does.
+    /// Returns whether this work, which has replaced `earlier` in the storage, was based on it.
     pub(crate) fn continues(&self, earlier: &Work) -> bool {
-        let last = earlier.history.last();
-        last.is_none_or(|line| self.history.contains(line))
+        // Even a guarded release can miss a write that another tab makes at the same instant.
+        let knows_command = (earlier.history.last()).is_none_or(|it| self.history.contains(it));
+        knows_command && (self.is_guarded || !earlier.is_guarded || self.includes(earlier))
+    }
+
+    /// Returns whether it has all the inputs and texts of `other`.
+    pub(crate) fn includes(&self, other: &Work) -> bool {
+        let inputs = |work: &Work| Steps::decode(&work.steps).map_or(Vec::new(), |it| it.inputs);
+        let has_draft = |(name, draft): (&String, &Draft)| {
+            let own = self.drafts.get(name);
+            own.is_some_and(|own| own.text.contains(&*draft.text))
+        };
+        let mut lines = self.history.iter().map(|line| &**line).chain([&*self.line]);
+        inputs(self).starts_with(&inputs(other))
+            && other.drafts.iter().all(has_draft)
+            && other.history.iter().all(|line| self.history.contains(line))
+            && self.source.as_ref().map(|it| &it.edited)
+                == other.source.as_ref().map(|it| &it.edited)
+            && lines.any(|line| line.starts_with(&other.line))
     }
 
     /// Puts a command at the prompt. The text that it replaces goes into the history, unless the

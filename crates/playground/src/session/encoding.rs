@@ -1,6 +1,7 @@
 //! Turns a session into the [`Steps`] of a link or of saved work, and back.
 
 use super::Session;
+use crate::{Input, Terminal};
 use tsunagu_model::time::Millis;
 use tsunagu_protocol::Steps;
 
@@ -40,5 +41,21 @@ impl Session {
         self.pass_time(|terminal| terminal.cluster.advance_to(Millis(steps.end)));
         self.seek(steps.position);
         true
+    }
+
+    /// Returns whether each replayed input has started when the cluster had caught up with the one
+    /// before it, as it does when a reader gives the inputs to this simulator.
+    #[must_use]
+    pub fn has_own_timing(&self) -> bool {
+        let starts = self.entries.iter().skip(1).map(|entry| entry.started_at);
+        self.entries
+            .iter()
+            .zip(starts.chain([self.end]))
+            .all(|(entry, next_start)| {
+                let mut terminal = Terminal::clone(&entry.after);
+                terminal.catch_up_if_changed(entry.before.cluster.activity.changes());
+                // A file is saved together with the input after it.
+                matches!(entry.input, Input::Save { .. }) || terminal.cluster.now() == next_start
+            })
     }
 }

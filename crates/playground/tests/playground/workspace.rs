@@ -1,7 +1,8 @@
 //! What the reader has typed survives everything but an explicit overwrite.
 
 use super::{replayed, start};
-use tsunagu_playground::{Challenge, Input, Session, Status, Workspace, limits};
+use tsunagu_playground::{CHALLENGES, Challenge, Input, Session, Status, Workspace, limits};
+use tsunagu_tests::stride;
 
 fn open(lines: &[&str]) -> Workspace {
     let mut workspace = Workspace::new(start("one-file"), [].into());
@@ -115,13 +116,13 @@ fn a_renamed_file_survives_a_reset_although_its_old_name_is_used_again() {
         workspace.edit("new-1.yaml", text);
         run(&mut workspace, line);
     }
-    assert_eq!(workspace.files()["pvc.yaml"], "another PVC");
+    assert!(!workspace.files().contains_key("pvc.yaml~"));
 
     workspace.session_mut().seek(0);
     run(&mut workspace, "k cordon node-a");
     assert_eq!(
-        run(&mut workspace, "grep '' pvc.yaml pods/web.yaml new-1.yaml"),
-        "pvc.yaml:a PVC\npods/web.yaml:a pod\nnew-1.yaml:another PVC\n"
+        run(&mut workspace, "grep '' pvc.yaml pods/web.yaml pvc.yaml~"),
+        "pvc.yaml:another PVC\npods/web.yaml:a pod\npvc.yaml~:a PVC\n"
     );
 }
 
@@ -152,6 +153,19 @@ fn the_digest_follows_phases_bindings_and_files_but_not_wording_or_time() {
         (&["k run web --image nginx"], false),
     ] {
         assert_eq!(digest(lines) == digest(&[]), is_same, "{lines:?}");
+    }
+}
+
+#[test]
+fn every_solution_replays_with_its_own_digest_and_timing() {
+    for (name, _) in CHALLENGES.iter().step_by(stride(4)) {
+        let mut session = start(name);
+        for step in session.challenge().solution.clone() {
+            session.push(step.input());
+        }
+        let replay = replayed(start(name), &session.encode());
+        assert_eq!(replay.result(), session.result(), "{name}");
+        assert!(replay.has_own_timing(), "{name}");
     }
 }
 

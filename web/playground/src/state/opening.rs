@@ -7,7 +7,7 @@ use crate::target::Target;
 use crate::text::Text;
 use crate::work::{Received, Source};
 use std::rc::Rc;
-use tsunagu_protocol::{Opening, Permalink, Request, Start, Status, Task, Update};
+use tsunagu_protocol::{Difference, Opening, Permalink, Request, Start, Task, Update};
 
 impl State {
     /// Returns the state of a first screen that is rendered at build time.
@@ -85,6 +85,10 @@ impl State {
             true => &self.target.steps,
             false => &self.work.steps,
         };
+        let digest = match self.work.steps.is_empty() && self.work.digest.is_empty() {
+            true => &self.target.digest,
+            false => &self.work.digest,
+        };
         // Until the engine answers, an edit must not start from an older text than the saved one.
         for (name, draft) in self.work.drafts.iter().filter(|it| it.1.until.is_none()) {
             if let Some(text) = self.files.get_mut(name) {
@@ -96,6 +100,7 @@ impl State {
             lang: self.props.lang.tag().into(),
             start,
             steps: steps.clone(),
+            digest: digest.clone(),
             drafts: self.work.drafts.clone(),
             stop_at: self.work.stop_at,
         }));
@@ -125,6 +130,7 @@ impl State {
     pub(super) fn opened(&mut self, task: Rc<Task>, update: Update, cx: &mut Context<'_>) {
         (self.task, self.is_open) = (task, true);
         let (is_rejected, replayed) = (update.is_rejected, update.view.input_count);
+        let difference = update.difference;
         self.show(update);
 
         let is_bad_link = is_rejected && replayed == 0 && self.work.steps.is_empty();
@@ -145,9 +151,19 @@ impl State {
         if self.is_following {
             return;
         }
-        let is_whole = self.task.has_started && !is_rejected && self.work.stop_at.is_none();
-        let is_told = is_whole && self.compare_result();
-        if (must_be_listed || is_told) && !self.work.is_newer() {
+        // A hidden tab has not followed while it loaded.
+        if self.record.is_outdated(cx.storage) {
+            return self.refresh(cx);
+        }
+        if let Some(difference) = difference {
+            self.notify(match difference {
+                Difference::Result => Text::ResultDiffers,
+                Difference::Timing => Text::ResultMayDiffer,
+            });
+            // With the new digest, the reader is told only once.
+            self.work.digest = self.digest.clone();
+        }
+        if (must_be_listed || difference.is_some()) && !self.work.is_newer() {
             self.save(cx);
         }
         self.mark_if_solved(cx);
@@ -175,34 +191,5 @@ impl State {
             self.work.received = Some(Received { link, title });
         }
         is_received && (target.is_shared() || !self.work.is_empty())
-    }
-
-    /// Tells the reader if the replay has another result than the one that was saved or sent.
-    /// Returns whether it has. The work then has the new digest, so that they are told only once.
-    fn compare_result(&mut self) -> bool {
-        let is_from_link = self.work.steps.is_empty() && self.work.digest.is_empty();
-        let expected = if is_from_link {
-            &self.target.digest
-        } else {
-            &self.work.digest
-        };
-        let notice = if self.view.input_count == 0 || *expected == self.digest {
-            return false;
-        } else if !expected.is_empty() {
-            Text::ResultDiffers
-        } else if self
-            .view
-            .entries
-            .iter()
-            .any(|entry| entry.status == Status::Failure)
-        {
-            // The first releases stored no digest. A failure is the only sign of a difference.
-            Text::ResultMayDiffer
-        } else {
-            return false;
-        };
-        self.work.digest = self.digest.clone();
-        self.notify(notice);
-        true
     }
 }

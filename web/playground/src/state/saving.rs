@@ -4,7 +4,6 @@
 use super::{Context, State};
 use crate::saved;
 use crate::storage::{Record, Storage};
-use crate::target::with_number;
 use crate::text::Text;
 use tsunagu_protocol::{EXAMPLE, Request};
 
@@ -85,9 +84,8 @@ impl State {
     /// Records this challenge as the last one, which the playground opens if its URL names no
     /// challenge.
     pub(super) fn remember_as_last(&self, cx: &Context<'_>) {
-        if self.can_choose() && !self.is_intro() && self.target.steps.is_empty() {
-            cx.storage
-                .set_last(&with_number(&self.target.name, self.target.number));
+        if self.can_choose() && !self.is_intro() {
+            cx.storage.set_last(&self.target.fragment());
         }
     }
 

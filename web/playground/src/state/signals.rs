@@ -190,7 +190,7 @@ impl State {
             has_asked && self.props.diagnose.is_some() && !before.progress.is_solved();
         self.save(cx);
         self.mark_if_solved(cx);
-        if self.target.is_shared() {
+        if !self.target.is_own() {
             self.remember_as_last(cx);
         }
 

@@ -93,7 +93,12 @@ impl Page {
     }
 
     fn dispatch(&mut self, action: Action) {
-        for effect in self.state.update(action, &self.browser) {
+        let effects = self.state.update(action, &self.browser);
+        self.perform(effects);
+    }
+
+    fn perform(&mut self, effects: Vec<Effect>) {
+        for effect in effects {
             match effect {
                 Effect::Navigate(link) => self.dispatch(Action::Open(props(&link))),
                 Effect::StartEngine => self.dispatch(Action::Engine(Signal::Started)),

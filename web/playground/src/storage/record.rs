@@ -74,11 +74,12 @@ impl Storage {
         key
     }
 
-    /// Returns the record that opens if a link names none. That is the first which can be continued
-    /// in place, or else the first which can be read, or else a new one.
+    /// Returns the record that opens if a link names none. That is the first which this release can
+    /// also write, or else the first which it can read, or else a new one.
     pub(crate) fn default_key(&self, name: &str) -> Key {
-        let can_continue = |work: Work| !work.is_newer() && !has_unreplayed_steps(&work);
-        let key = self.first_key(name, |key, json| key.read(json).is_some_and(can_continue));
+        let key = self.first_key(name, |key, json| {
+            key.read(json).is_some_and(|it| !it.is_newer())
+        });
         match self.load(&key.to_string()) {
             Some(_) => key,
             None => self.first_key(name, |key, json| key.read(json).is_some()),
@@ -148,8 +149,12 @@ impl Record {
     pub(crate) fn follow(&mut self, storage: &Storage) -> Option<Work> {
         let json = storage.load(&self.key.to_string())?;
         let work = self.key.read(&json)?;
-        if self.work().is_some_and(|earlier| !work.continues(earlier)) {
-            return None;
+        if let Some(seen) = &self.seen {
+            // Unsaved work moves to another record if somebody else has taken its place.
+            let place = storage.first_key(&self.key.name, |_, json| json == seen.json);
+            if storage.load(&place.to_string()).is_some() || !work.continues(&seen.work) {
+                return None;
+            }
         }
         self.seen = Some(Rc::new(Seen {
             json,
@@ -178,7 +183,9 @@ impl Record {
     fn may_replace(&self, key: &Key, json: &str, new: &Work) -> bool {
         let is_replaceable = |old: &Work| {
             let is_seen = self.work().is_some_and(|seen| seen.has_same_input(old));
-            let drops_steps = has_unreplayed_steps(old) && old.steps != new.steps;
+            // The reader has not seen the inputs after a replay that was stopped.
+            let drops_steps =
+                old.stop_at.is_some() && !old.steps.is_empty() && old.steps != new.steps;
             (is_seen || old.is_empty()) && !drops_steps && !old.is_newer()
         };
         match self.seen.as_ref().filter(|seen| seen.json == json) {
@@ -186,8 +193,4 @@ impl Record {
             None => key.read(json).is_some_and(|old| is_replaceable(&old)),
         }
     }
-}
-
-fn has_unreplayed_steps(work: &Work) -> bool {
-    work.stop_at.is_some() && !work.steps.is_empty()
 }

@@ -4,13 +4,14 @@ use super::{Key, LAST, MARK, SOLVED, Storage};
 use crate::target::{LINKED, own_key};
 use crate::work::Work;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use std::collections::BTreeMap;
 
 #[derive(Serialize, Deserialize)]
 struct Export {
     /// The stored values by their keys, unchanged.
     #[serde(rename = "tsunagu.playground")]
-    items: BTreeMap<String, String>,
+    items: BTreeMap<String, Value>,
 }
 
 /// What has become of an item in an imported file.
@@ -36,7 +37,7 @@ impl Storage {
     pub(crate) fn export(&self) -> String {
         let keys = self.keys().into_iter();
         let items = keys
-            .filter_map(|key| Some((key.clone(), self.load(&key)?)))
+            .filter_map(|key| Some((key.clone(), self.load(&key)?.into())))
             .collect();
         serde_json::to_string(&Export { items }).expect("the keys of its map are strings")
     }
@@ -44,12 +45,14 @@ impl Storage {
     /// Adds the items of an exported file. Nothing is replaced but records without work.
     pub(crate) fn import(&self, file: &str) -> serde_json::Result<Vec<Imported>> {
         let Export { items } = serde_json::from_str(file)?;
-        let imported = items
-            .iter()
-            .filter_map(|(key, value)| match Key::parse(key) {
-                Some(key) => self.add_record(&key, value),
-                None => self.add_other(key, value),
-            });
+        let imported = items.iter().filter_map(|(key, value)| {
+            // Somebody who edits the file may write a value as JSON instead of as its text.
+            let value = value.as_str().map_or_else(|| value.to_string(), Into::into);
+            match Key::parse(key) {
+                Some(key) => self.add_record(&key, &value),
+                None => self.add_other(key, &value),
+            }
+        });
         Ok(imported.collect())
     }
 
@@ -62,8 +65,7 @@ impl Storage {
         }
         let has_it = |key: &Key, other: &str| {
             let both = work.as_ref().zip(key.read(other));
-            other == json
-                || both.is_some_and(|(work, other)| is_empty || work.has_same_input(&other))
+            other == json || both.is_some_and(|(work, other)| is_empty || other.includes(work))
         };
         let mut key = self.first_key(&key.name, has_it);
         let is_new = self.load(&key.to_string()).is_none();

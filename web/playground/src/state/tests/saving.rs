@@ -136,17 +136,81 @@ fn a_tab_that_has_missed_a_change_continues_in_a_second_record() {
 
 #[test]
 fn work_that_an_older_release_overwrites_is_saved_again() {
+    let (name, text) = ("app.yaml".into(), "# typed".into());
+    for action in [
+        Action::input(Input::Run("echo 2".into())),
+        Action::input(Input::Run("echo 1".into())),
+        Action::input(Input::Click("sim power-off node-a".into())),
+        Action::Edit { name, text },
+        Action::Type("kubectl get".into()),
+    ] {
+        let disk = disk_after(&["echo 1"]);
+        let stale = patch(&disk, json!({"is_guarded": false}));
+        let mut page = Page::on(&disk, "example");
+        page.dispatch(action);
+        let work = page.state.work.clone();
+        disk.set(KEY, &stale);
+        page.dispatch(Action::Refresh);
+        assert!(
+            Page::on(&disk, "example@2")
+                .state
+                .work
+                .has_same_input(&work)
+        );
+        assert_eq!(disk.get(KEY), Some(stale));
+    }
+}
+
+#[test]
+fn work_that_an_older_release_continues_is_followed() {
     let disk = disk_after(&["echo 1"]);
-    let stale = disk.get(KEY).expect("a record");
     let mut page = Page::on(&disk, "example");
-    page.run("echo 2");
-    disk.set(KEY, &stale);
+    Page::on(&disk, "example").run("echo 2");
+    patch(&disk, json!({"is_guarded": false}));
     page.dispatch(Action::Refresh);
     assert_eq!(
-        commands(&Page::on(&disk, "example@2")),
-        ["echo 1", "echo 2"]
+        (commands(&page), page.notice()),
+        (vec!["echo 1", "echo 2"], "")
     );
-    assert_eq!(disk.get(KEY), Some(stale));
+}
+
+#[test]
+fn a_tab_that_loads_in_the_background_saves_no_outdated_copy() {
+    let disk = Disk::default();
+    let describe = |text: &str| Action::Describe {
+        path: &["title"],
+        text: text.into(),
+    };
+    let mut first = Page::on(&disk, PREVIEW);
+    first.dispatch(describe("Old"));
+    let mut hidden = Page::on(&disk, "empty");
+    let effects = hidden
+        .state
+        .update(Action::Open(props(PREVIEW)), &hidden.browser);
+    first.dispatch(describe("New"));
+    hidden.perform(effects);
+    assert_eq!(
+        (
+            &*hidden.state.task.title,
+            hidden.browser.storage.records().len()
+        ),
+        ("New", 1)
+    );
+}
+
+#[test]
+fn unsaved_work_stays_open_when_another_tab_takes_its_place() {
+    let disk = Disk::default();
+    let mut page = Page::on(&disk, "example");
+    disk.is_full.set(true);
+    page.dispatch(Action::Type("mine".into()));
+    disk.is_full.set(false);
+    Page::on(&disk, "example").dispatch(Action::Type("theirs".into()));
+    for _ in 0..2 {
+        page.dispatch(Action::Refresh);
+    }
+    assert!(page.state.work.line == "mine" && page.notice().contains("separate entry"));
+    assert_eq!(page.browser.storage.records().len(), 2);
 }
 
 #[test]
@@ -157,12 +221,9 @@ fn commands_that_were_not_replayed_outlast_the_next_change() {
     page.run("ls");
     assert_eq!(page.browser.storage.records().len(), 1);
     page.run("touch a");
-    assert_eq!(
-        commands(&Page::on(&disk, "example")),
-        ["echo 1", "ls", "touch a"]
-    );
+    assert_eq!(commands(&Page::on(&disk, "")), ["echo 1", "ls", "touch a"]);
 
-    let mut first = Page::on(&disk, "example@1");
+    let mut first = Page::on(&disk, "example");
     first.dispatch(Action::Restart);
     assert_eq!(commands(&first), ["echo 1", "echo 2"]);
 }
@@ -195,7 +256,7 @@ fn the_reader_is_told_once_that_a_replay_differs() {
 
     patch(&disk, json!({"digest": "0"}));
     let link = Permalink {
-        digest: "0",
+        digest: "00000000",
         ..Permalink::parse(&link)
     };
     for fragment in ["example", &link.to_string()] {
@@ -206,6 +267,34 @@ fn the_reader_is_told_once_that_a_replay_differs() {
         );
         assert_eq!(Page::on(&disk, fragment).notice(), "");
     }
+}
+
+#[test]
+fn a_typo_or_a_changed_end_of_a_link_is_no_difference() {
+    let disk = disk_after(&[
+        "kubectl drain node-a",
+        "kubectl get pdos",
+        "kubectl uncordon node-a",
+    ]);
+    let link = Page::on(&disk, "example").link();
+    patch(&disk, json!({"digest": ""}));
+    for fragment in ["example", &format!("{link})."), &link[..link.len() - 3]] {
+        let page = Page::on(&disk, fragment);
+        assert_eq!(
+            (commands(&page).len(), page.notice()),
+            (3, ""),
+            "{fragment}"
+        );
+    }
+}
+
+#[test]
+fn an_earlier_export_of_the_same_work_adds_nothing() {
+    let disk = disk_after(&["echo 1"]);
+    let (file, mut page) = (export(&disk), Page::on(&disk, "example"));
+    page.run("echo 2");
+    page.dispatch(Action::Import(file));
+    assert!(page.notice().contains("already has"));
 }
 
 #[test]
@@ -285,7 +374,7 @@ fn an_import_takes_the_place_of_a_record_without_work() {
     let mut empty = Page::on(&Disk::default(), "example");
     empty.dispatch(Action::UseHint);
     page.dispatch(Action::Import(empty.browser.storage.export()));
-    assert!(page.notice().contains("no work") && page.browser.storage.records().len() == 1);
+    assert!(page.notice().contains("already has") && page.browser.storage.records().len() == 1);
 }
 
 #[test]
@@ -314,6 +403,7 @@ fn work_that_continues_a_link_can_be_opened_from_its_record() {
     let mut page = Page::on(&disk, &link);
     assert!(page.browser.storage.records().is_empty());
     page.run("echo continued");
+    assert_eq!(commands(&Page::on(&disk, "")), commands(&page));
 
     let list = Page::on(&disk, "empty");
     let (key, work) = list
@@ -323,6 +413,8 @@ fn work_that_continues_a_link_can_be_opened_from_its_record() {
         .pop_first()
         .expect("a record");
     let code = saved::code(&list.state, &key, work.as_ref().expect("work")).expect("a link");
+    let title = saved::title(&list.state, &key, work.as_ref());
+    assert_eq!(title, "Free play, continued from a link");
     assert_eq!(
         commands(&Page::on(&disk, code)),
         ["echo sent", "echo continued"]
