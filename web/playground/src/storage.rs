@@ -68,7 +68,9 @@ impl Storage {
     }
 
     pub(crate) fn set_last(&self, fragment: &str) {
-        self.write(LAST, fragment);
+        if self.last().as_deref() != Some(fragment) {
+            self.write(LAST, fragment);
+        }
     }
 
     /// Returns whether the challenge whose work has this key has ever been solved.

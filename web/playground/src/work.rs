@@ -129,7 +129,7 @@ impl Work {
         let inputs = |work: &Work| Steps::decode(&work.steps).map_or(Vec::new(), |it| it.inputs);
         let has_draft = |(name, draft): (&String, &Draft)| {
             let own = self.drafts.get(name);
-            own.is_some_and(|own| own.text.contains(&*draft.text))
+            own.is_some_and(|own| own.text == draft.text)
         };
         let mut lines = self.history.iter().map(|line| &**line).chain([&*self.line]);
         inputs(self).starts_with(&inputs(other))

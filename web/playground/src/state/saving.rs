@@ -30,9 +30,13 @@ impl State {
     }
 
     pub(super) fn save(&mut self, cx: &Context<'_>) {
-        if !self.is_intro() && self.record.save(cx.storage, &self.work) {
+        let has_moved = !self.is_intro() && self.record.save(cx.storage, &self.work);
+        if has_moved {
             (self.target.number, self.has_other_records) = (Some(self.record.key.number), true);
             self.notify(Text::Moved);
+        }
+        // A link that the reader has only looked at does not become their last challenge.
+        if has_moved || !self.target.is_own() && !self.work.is_empty() {
             self.remember_as_last(cx);
         }
     }

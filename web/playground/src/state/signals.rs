@@ -190,9 +190,6 @@ impl State {
             has_asked && self.props.diagnose.is_some() && !before.progress.is_solved();
         self.save(cx);
         self.mark_if_solved(cx);
-        if !self.target.is_own() {
-            self.remember_as_last(cx);
-        }
 
         if let Some(input) = &input {
             let is_applied = is_change && matches!(input, Input::Click(_));

@@ -289,6 +289,18 @@ fn a_typo_or_a_changed_end_of_a_link_is_no_difference() {
 }
 
 #[test]
+fn an_import_adds_a_draft_that_was_only_shortened() {
+    let [mut longer, shorter] = ["replicas: 10", "replicas: 1"].map(|text| {
+        let mut page = Page::on(&Disk::default(), "empty");
+        let (name, text) = ("app.yaml".into(), text.into());
+        page.dispatch(Action::Edit { name, text });
+        page
+    });
+    longer.dispatch(Action::Import(shorter.browser.storage.export()));
+    assert_eq!(longer.notice(), "Added: An empty cluster (2)");
+}
+
+#[test]
 fn an_earlier_export_of_the_same_work_adds_nothing() {
     let disk = disk_after(&["echo 1"]);
     let (file, mut page) = (export(&disk), Page::on(&disk, "example"));
@@ -402,8 +414,9 @@ fn work_that_continues_a_link_can_be_opened_from_its_record() {
     let disk = Disk::default();
     let mut page = Page::on(&disk, &link);
     assert!(page.browser.storage.records().is_empty());
+    page.dispatch(Action::Type("typed".into()));
+    assert_eq!(Page::on(&disk, "").state.work.line, "typed");
     page.run("echo continued");
-    assert_eq!(commands(&Page::on(&disk, "")), commands(&page));
 
     let list = Page::on(&disk, "empty");
     let (key, work) = list
