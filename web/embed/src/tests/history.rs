@@ -1,5 +1,5 @@
 //! Undo, redo and reset, which must behave the same in every figure. A small one has only reset,
-//! and the chapter's demo has no redo.
+//! a running one also the link button, and the chapter's demo has no redo.
 
 use super::harness::MountedFigure;
 use crate::FIGURES;
@@ -26,9 +26,13 @@ async fn reset_returns_to_the_opening_state_and_can_be_undone() {
             states.push(snapshot());
         }
         if figure.count("[data-action=undo]") == 0 {
+            let tools: &[&str] = match slug {
+                "cold-start" | "request-path" => &["reset", "copy-link"],
+                _ => &["reset"],
+            };
             assert_eq!(
                 figure.attributes(".toolbar *", "data-action"),
-                ["reset"],
+                tools,
                 "{slug}"
             );
             let (code, outcome) = snapshot();
