@@ -10,12 +10,14 @@
 //! short hash of their result, which shows whether a later replay has the same result.
 
 pub mod challenge_file;
+mod hash;
 pub mod packing;
 mod permalink;
 pub mod picture;
 mod steps;
 mod view;
 
+pub use hash::{DIGEST_LENGTH, short_hash};
 pub use permalink::{EXAMPLE, INTRO, Permalink, page_file};
 pub use steps::Steps;
 pub use view::{

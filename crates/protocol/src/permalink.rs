@@ -1,9 +1,7 @@
 //! The links to the playground.
 
+use crate::DIGEST_LENGTH;
 use std::fmt;
-
-/// The number of hexadecimal digits in a digest.
-const DIGEST_LENGTH: usize = 8;
 
 /// The name of the introduction, which opens on a first visit.
 pub const INTRO: &str = "intro";
@@ -57,10 +55,10 @@ impl<'a> Permalink<'a> {
         let mut parts = body.split('~');
         let [start, steps, digest] = [(); 3].map(|()| parts.next().unwrap_or_default());
         // A chat program can cut the end off a link, or include the punctuation after it.
-        let is_hexadecimal = |digest: &&str| digest.bytes().all(|byte| byte.is_ascii_hexdigit());
+        let is_hexadecimal = |digest: &str| digest.bytes().all(|byte| byte.is_ascii_hexdigit());
         let digest = digest
             .get(..DIGEST_LENGTH)
-            .filter(is_hexadecimal)
+            .filter(|digest| is_hexadecimal(digest) && !steps.is_empty())
             .unwrap_or_default();
         Permalink {
             start,

@@ -1,9 +1,8 @@
 //! Which challenge a link or an attribute selects, and under which name its work is saved.
 
-use sha2::{Digest, Sha256};
 use std::num::NonZeroU32;
 use std::rc::Rc;
-use tsunagu_protocol::{INTRO, Permalink};
+use tsunagu_protocol::{INTRO, Permalink, short_hash};
 
 /// The name of the challenge in which a reader writes a challenge of their own, starting from the
 /// template `docs/challenge.yaml`. The names of the other challenges that they write have this
@@ -110,11 +109,8 @@ pub(crate) fn split_number(text: &str) -> (&str, Option<NonZeroU32>) {
     parts.unwrap_or((text, None))
 }
 
-/// Returns a truncated SHA-256 in hexadecimal. With a mere checksum, a link could be crafted to
-/// have the storage key of another link.
+/// Returns a name for a text. It is so long that nobody can craft a link with the storage key of
+/// another link.
 pub(crate) fn hash(text: &str) -> String {
-    Sha256::digest(text)[..12]
-        .iter()
-        .map(|it| format!("{it:02x}"))
-        .collect()
+    short_hash(text, 24)
 }

@@ -8,17 +8,17 @@ use crate::challenge::data::valuable_files;
 use crate::json::JsonExt;
 use crate::objects::meta::ResourceExt;
 use crate::store::Kind;
-use sha2::{Digest, Sha256};
+use tsunagu_protocol::{DIGEST_LENGTH, short_hash};
 use tsunagu_shell::Data;
 
 /// How much of a file is compared, besides its size, in bytes.
 const COMPARED_BYTES: u64 = 4_096;
 
 impl Session {
-    /// Returns a hash of [`Session::result`], in eight hexadecimal digits.
+    /// Returns a hash of [`Session::result`].
     #[must_use]
     pub fn digest(&self) -> String {
-        short_hash(self.result().join("\n").as_bytes())
+        short_hash(self.result().join("\n"), DIGEST_LENGTH)
     }
 
     /// Describes the state that [`Session::encode`] leads to, in sorted lines: the phase and the
@@ -78,11 +78,6 @@ impl Session {
             return format!("{} lines", file.text().unwrap_or_default().lines().count());
         }
         let start = file.slice(0, COMPARED_BYTES).bytes().unwrap_or_default();
-        format!("{} {}", file.len(), short_hash(&start))
+        format!("{} {}", file.len(), short_hash(start, DIGEST_LENGTH))
     }
-}
-
-fn short_hash(bytes: &[u8]) -> String {
-    let hash = Sha256::digest(bytes);
-    hash[..4].iter().map(|byte| format!("{byte:02x}")).collect()
 }

@@ -3,15 +3,15 @@
 use super::*;
 use crate::host::outcome;
 use crate::saved;
-use crate::target::{hash, with_number};
+use crate::target::with_number;
 use serde_json::{Map, Value, json};
-use tsunagu_protocol::{Permalink, Status, Steps};
+use tsunagu_protocol::{Permalink, Status, Steps, short_hash};
 use tsunagu_tests::stored::{assert_all_open, samples, variants};
 
 /// Describes what a page shows, without any wording of the simulator.
 fn describe(page: &Page) -> Value {
     let State { view, work, .. } = &page.state;
-    let short = |text: &str| hash(text)[..8].to_owned();
+    let short = |text: &str| short_hash(text, 8);
     let failures = view
         .entries
         .iter()
