@@ -194,6 +194,38 @@ test('the introduction imports, and the result is in view', { ...phone, url }, a
   assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /junk/);
 });
 
+/** Returns an export with this line at the prompt of free play. */
+const exportOf = line =>
+  JSON.stringify({ 'tsunagu.playground': { 'work.example': JSON.stringify({ line }) } });
+
+// A reader may have typed the replacement character, so it is no sign of a wrong encoding.
+const TYPED = 'echo 繋ぐ \ufffd';
+for (const [name, bytes] of Object.entries({
+  'UTF-8': Buffer.from(exportOf(TYPED)),
+  'UTF-8 with a byte order mark': Buffer.from(`\ufeff${exportOf(TYPED)}\r\n`),
+  'UTF-16LE': Buffer.from(`\ufeff${exportOf(TYPED)}`, 'utf16le'),
+  'UTF-16BE': Buffer.from(`\ufeff${exportOf(TYPED)}`, 'utf16le').swap16(),
+}))
+  test(`an export in ${name} is imported unchanged`, at('example'), async ({ page }) => {
+    await click(page, 'course');
+    await upload(page, 'Import', json(bytes));
+    await page.getByText('Added: Free play').waitFor();
+    assert.equal(await page.locator('.prompt textarea').inputValue(), TYPED);
+  });
+
+// These are the bytes of 繋ぐ in Shift_JIS.
+const SHIFT_JIS = '\x8c\x71\x82\xae';
+for (const [button, text] of [
+  ['Import', exportOf(SHIFT_JIS)],
+  ['Open a challenge file', `{title: ${SHIFT_JIS}, description: a}`],
+])
+  test(`${button} refuses a file that does not decode`, at('example'), async ({ page }) => {
+    await click(page, 'course');
+    await upload(page, button, json(Buffer.from(text, 'latin1')));
+    await page.getByText('not text in UTF-8').waitFor();
+    assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /\ufffd|link\./);
+  });
+
 test('an import names the limit that a file exceeds', at('example'), async ({ page }) => {
   await click(page, 'course');
   await upload(page, 'Import', json(' '.repeat(20_000_001)));

@@ -3,11 +3,12 @@
 use crate::state::Action;
 use crate::text::Text;
 use crate::{PaneProps, storage};
-use gloo::file::callbacks::read_as_text;
+use encoding_rs::{Encoding, UTF_8};
+use gloo::file::callbacks::read_as_bytes;
 use gloo::file::{Blob, File, ObjectUrl};
 use gloo::utils::document;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlInputElement};
+use web_sys::{HtmlElement, HtmlInputElement, TextDecoder, TextDecoderOptions};
 use yew::prelude::*;
 
 /// The size of the largest file that is read. A browser stores less than this for a site.
@@ -57,6 +58,17 @@ pub(crate) fn download(name: &str, text: &str) -> Option<()> {
     Some(())
 }
 
+/// Decodes UTF-8, or the encoding that a byte order mark names. It uses the browser's decoder,
+/// because that of `encoding_rs` would add its tables of legacy encodings to the download.
+fn decode(bytes: &[u8]) -> Result<String, Text> {
+    let encoding = Encoding::for_bom(bytes).map_or(UTF_8, |(encoding, _)| encoding);
+    let options = TextDecoderOptions::new();
+    options.set_fatal(true);
+    TextDecoder::new_with_label_and_options(encoding.name(), &options)
+        .and_then(|decoder| decoder.decode_with_u8_array(bytes))
+        .map_err(|_| Text::FileNotText)
+}
+
 #[derive(PartialEq, Properties)]
 struct UploadProps {
     label: &'static str,
@@ -72,8 +84,8 @@ fn Upload(UploadProps { label, onload }: &UploadProps) -> Html {
             (event.target_unchecked_into(), onload.clone());
         match input.files().and_then(|it| it.get(0)).map(File::from) {
             Some(file) if file.size() > MAX_BYTES => onload.emit(Err(Text::FileTooLarge)),
-            Some(file) => drop(reader.replace(Some(read_as_text(&file, move |text| {
-                onload.emit(text.map_err(|_| Text::FileNotRead))
+            Some(file) => drop(reader.replace(Some(read_as_bytes(&file, move |bytes| {
+                onload.emit(bytes.map_or(Err(Text::FileNotRead), |bytes| decode(&bytes)))
             })))),
             None => {}
         }
