@@ -20,22 +20,22 @@ pub fn permalink(bytes: &[u8]) {
     let Ok(text) = std::str::from_utf8(bytes) else {
         return;
     };
-    if let Ok(link) = permalink::decode(text) {
-        let written = link.to_string();
-        if permalink::fits(&written) {
-            assert_eq!(
-                permalink::decode(&written).as_ref(),
-                Ok(&link),
-                "a link round-trips"
-            );
+    check_link(text);
+    // Random bytes seldom have a valid checksum, so they would not reach the migrations.
+    for figure in [Scene::Full.slug(), "request-path", "cold-start", "quorum"] {
+        for version in 1..=permalink::VERSION {
+            let content = format!("v{version}.{figure}.{text}");
+            check_link(&format!("{content}.{}", permalink::checksum(&content)));
         }
-        check_demo(&link.body);
-        check_quorum(&link.body);
     }
-    // Any figure's migration must survive any body.
-    for figure in ["request-path", "cold-start", "quorum"] {
-        let content = format!("v1.{figure}.{text}");
-        let _ = permalink::decode(&format!("{content}.{}", permalink::checksum(&content)));
+    let link = permalink::encode(Scene::Full.slug(), text);
+    match permalink::decode(&link) {
+        Ok(decoded) => assert_eq!(decoded.body, text, "a link round-trips"),
+        // A dot would end the body, and base64 has none.
+        Err(error) => assert!(
+            link.len() > permalink::MAX_LEN || text.contains('.'),
+            "{error:?} for {link}"
+        ),
     }
     check_demo(text);
     check_quorum(text);
@@ -53,6 +53,22 @@ fn check_demo(body: &str) {
     }
     let world = session.cluster().history.now();
     assert_eq!(world.violated_invariant(), None, "{link}");
+}
+
+/// If `text` is a link, it must be written back as it is, or else in a later version.
+fn check_link(text: &str) {
+    let Ok(link) = permalink::decode(text) else {
+        return;
+    };
+    let written = link.to_string();
+    let [version, new_version] = [text, &written].map(|link| link.split('.').next());
+    if new_version <= version {
+        assert_eq!(written, text, "a link has only one encoding");
+    } else if permalink::fits(&written) {
+        assert_eq!(permalink::decode(&written).as_ref(), Ok(&link), "{text}");
+    }
+    check_demo(&link.body);
+    check_quorum(&link.body);
 }
 
 /// Treats `body` as the state of the `quorum` figure. If it parses, it must replay without
@@ -123,7 +139,7 @@ pub fn playground_link(bytes: &[u8]) {
     let (steps, empty) = (pack(&text), pack("{title: a, description: b}"));
     let [challenge, empty] = [&steps, &empty].map(|it| format!("{}{it}", Permalink::PACKED));
     let link = Permalink::parse(text.trim());
-    if !link.start.contains('~') && !link.steps.is_empty() {
+    if !link.start.contains('~') {
         assert_eq!(Permalink::parse(&link.to_string()), link);
     }
     for (start, steps) in [(link.start, link.steps), (&challenge, ""), (&empty, &steps)] {

@@ -152,8 +152,8 @@ pub fn encode(figure: &str, body: &str) -> String {
 /// Verifies a link and splits it into its parts. The body of an older link is migrated.
 ///
 /// # Errors
-/// If the text is not a link, has a newer version, is too long, fails the checksum or cannot be
-/// migrated.
+/// If the text is not a link, has a newer version, is too long, fails the checksum, cannot be
+/// migrated, or is not spelled as [`Link`] writes it.
 pub fn decode(link: &str) -> Result<Link<'_>, LinkError> {
     let (prefix, _) = link.split_once('.').ok_or(LinkError::NotALink)?;
     let version = prefix
@@ -183,12 +183,17 @@ pub fn decode(link: &str) -> Result<Link<'_>, LinkError> {
         ),
         None => (state, None),
     };
-    let body = migration::upgrade(figure, version, body)?;
-    Ok(Link {
+    let decoded = Link {
         figure,
-        body,
+        body: migration::upgrade(figure, version, body)?,
         moment,
-    })
+    };
+    // Each state has only one link, besides those of its older encodings.
+    let is_older = version < migration::body_version(figure);
+    if !is_older && decoded.to_string() != link {
+        return Err(LinkError::InvalidState);
+    }
+    Ok(decoded)
 }
 
 /// Returns whether a link is short enough to open, even with the longest [`Moment`] added.
@@ -244,6 +249,19 @@ mod tests {
             let text = link.to_string();
             assert!(text.starts_with(start), "{text}");
             assert_eq!(decode(&text), Ok(link));
+        }
+    }
+
+    #[test]
+    fn a_version_and_a_moment_have_only_one_spelling() {
+        for content in [
+            "v2.volumes.AA",
+            "v1.rollout.AA.1-2",
+            "v2.rollout.AA.+1-2",
+            "v2.rollout.AA.1-02",
+        ] {
+            let link = format!("{content}.{}", checksum(content));
+            assert_eq!(decode(&link), Err(LinkError::InvalidState), "{link}");
         }
     }
 
