@@ -3,7 +3,7 @@
 
 use crate::backup::{backup, upload_button};
 use crate::state::{Action, Panel};
-use crate::storage::{self, Key, Storage};
+use crate::storage::{self, Key, Records, Storage, default_key};
 use crate::target::{PREVIEW, Target, own_key, with_number};
 use crate::text::Text;
 use crate::work::{Received, Work};
@@ -31,7 +31,7 @@ pub(crate) fn Course(pane: &PaneProps) -> Html {
     // Each list removes the records that it leads to.
     let mut items = |listings: &[Listing]| -> Html {
         let item = |listing: &Listing| {
-            records.remove(&storage.default_key(&own_key(&listing.name)));
+            records.remove(&default_key(&records, &own_key(&listing.name)));
             item(pane, &storage, listing)
         };
         listings.iter().map(item).collect()
@@ -43,7 +43,7 @@ pub(crate) fn Course(pane: &PaneProps) -> Html {
     let free_play = items(free_play);
     let (received, own) = (
         received(pane, &storage, &mut records),
-        own(pane, &storage, &mut records),
+        own(pane, &mut records),
     );
     html! {
         <div class="course">
@@ -53,8 +53,6 @@ pub(crate) fn Course(pane: &PaneProps) -> Html {
         </div>
     }
 }
-
-type Records = BTreeMap<Key, Option<Work>>;
 
 fn item(pane: &PaneProps, storage: &Storage, listing: &Listing) -> Html {
     let difficulty = listing.difficulty.map(|difficulty| match difficulty {
@@ -91,7 +89,7 @@ fn received(pane: &PaneProps, storage: &Storage, records: &mut Records) -> Html 
         }
     }
     let item = |(key, received): &(Rc<str>, Received)| {
-        records.remove(&storage.default_key(key));
+        records.remove(&default_key(records, key));
         html! { <li data-solved={solved_mark(pane, storage, key)}>{ link(pane, &received.link, &received.title) }</li> }
     };
     let items: Html = challenges.values().map(item).collect();
@@ -107,22 +105,24 @@ fn received(pane: &PaneProps, storage: &Storage, records: &mut Records) -> Html 
     }
 }
 
-fn own(pane: &PaneProps, storage: &Storage, records: &mut Records) -> Html {
-    let mut items = Vec::new();
-    records.retain(|key, work| {
-        let written = work.as_ref().filter(|work| work.source.is_some());
-        let default = written.filter(|_| *key == storage.default_key(&key.name));
-        let code = default.and_then(|work| saved::code(&pane.state, key, work));
-        items.extend(code.map(|code| link(pane, code, &saved::title(&pane.state, key, default))));
-        code.is_none()
-    });
+fn own(pane: &PaneProps, records: &mut Records) -> Html {
+    let item = |(key, work): (&Key, &Option<Work>)| {
+        let is_own =
+            |work: &&Work| work.source.is_some() && *key == default_key(records, &key.name);
+        let work = work.as_ref().filter(is_own)?;
+        let title = saved::title(&pane.state, key, Some(work));
+        let code = saved::code(&pane.state, key, work)?;
+        Some((key.clone(), link(pane, code, &title)))
+    };
+    let items = BTreeMap::from_iter(records.iter().filter_map(item));
+    records.retain(|key, _| !items.contains_key(key));
     let onclick = pane
         .dispatch
         .reform(|_| Action::Ask(Request::MakeChallenge));
     html! {
         <div>
             <h3>{ pane.state.text(Text::OwnChallenges) }</h3>
-            <ul>for item in items { <li>{ item }</li> }</ul>
+            <ul>for item in items.into_values() { <li>{ item }</li> }</ul>
             <ul class="actions">
                 <li><button type="button" class="link" {onclick}>{ pane.state.text(Text::Make) }</button></li>
                 <li>{ link(pane, PREVIEW, pane.state.text(Text::WriteOwn)) }</li>

@@ -11,10 +11,9 @@ pub(crate) mod transfer;
 
 pub(crate) use local::WRITE_EVENT;
 pub(crate) use local::shared;
-pub(crate) use record::{Key, Record};
+pub(crate) use record::{Key, Record, Records, default_key};
 
 use crate::target::OWN;
-use crate::work::Work;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -53,13 +52,6 @@ impl Storage {
             backend: Box::new(backend),
             unsaved: RefCell::default(),
         }
-    }
-
-    /// Returns every record in the order of the keys, with its work if this release can read it.
-    pub(crate) fn records(&self) -> BTreeMap<Key, Option<Work>> {
-        let keys = self.keys().into_iter().filter_map(|key| Key::parse(&key));
-        keys.filter_map(|key| Some((key.clone(), key.read(&self.load(&key.to_string())?))))
-            .collect()
     }
 
     /// Returns the URL fragment of the challenge that was open last.

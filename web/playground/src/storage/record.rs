@@ -3,6 +3,7 @@
 use super::Storage;
 use crate::target::{LINKED, OWN, PREVIEW, own_key, split_number, with_number};
 use crate::work::Work;
+use std::collections::BTreeMap;
 use std::fmt;
 use std::num::NonZeroU32;
 use std::rc::Rc;
@@ -44,6 +45,13 @@ impl Key {
         self.number == NonZeroU32::MIN
     }
 
+    fn next(&self) -> Key {
+        Key {
+            name: self.name.clone(),
+            number: self.number.saturating_add(1),
+        }
+    }
+
     /// Returns the work in a value under this key, or `None` if this release cannot read it.
     pub(super) fn read(&self, json: &str) -> Option<Work> {
         // An imported file must not pass off its own challenge as a built-in one.
@@ -61,7 +69,36 @@ impl fmt::Display for Key {
     }
 }
 
+/// Records in the order of their keys, each with its work if this release can read it.
+pub(crate) type Records = BTreeMap<Key, Option<Work>>;
+
+/// Returns the record of a challenge that opens if a link names none. That is the first which this
+/// release can also write, or else the first which it can read, or else a new one.
+pub(crate) fn default_key(records: &Records, name: &str) -> Key {
+    let (mut key, mut readable) = (Key::first(name), None);
+    while let Some(work) = records.get(&key) {
+        match work {
+            Some(work) if !work.is_newer() => return key,
+            Some(_) => readable = readable.or(Some(key.clone())),
+            None => {}
+        }
+        key = key.next();
+    }
+    readable.unwrap_or(key)
+}
+
 impl Storage {
+    /// Returns every record.
+    pub(crate) fn records(&self) -> Records {
+        let keys = self.keys().into_iter().filter_map(|key| Key::parse(&key));
+        keys.filter_map(|key| self.record(key)).collect()
+    }
+
+    fn record(&self, key: Key) -> Option<(Key, Option<Work>)> {
+        let work = key.read(&self.load(&key.to_string())?);
+        Some((key, work))
+    }
+
     /// Returns the first key with this name that is free, or whose value `is_wanted`.
     pub(super) fn first_key(&self, name: &str, is_wanted: impl Fn(&Key, &str) -> bool) -> Key {
         let mut key = Key::first(name);
@@ -69,29 +106,20 @@ impl Storage {
             .load(&key.to_string())
             .is_some_and(|json| !is_wanted(&key, &json))
         {
-            key.number = key.number.saturating_add(1);
+            key = key.next();
         }
         key
     }
 
-    /// Returns the record that opens if a link names none. That is the first which this release can
-    /// also write, or else the first which it can read, or else a new one.
+    /// Returns the [`default_key`] of a challenge, without reading the records of any other.
     pub(crate) fn default_key(&self, name: &str) -> Key {
-        let key = self.first_key(name, |key, json| {
-            key.read(json).is_some_and(|it| !it.is_newer())
-        });
-        match self.load(&key.to_string()) {
-            Some(_) => key,
-            None => self.first_key(name, |key, json| key.read(json).is_some()),
-        }
+        let keys = std::iter::successors(Some(Key::first(name)), |key| Some(key.next()));
+        default_key(&keys.map_while(|key| self.record(key)).collect(), name)
     }
 
     /// Returns whether a challenge has a record besides this one.
     pub(crate) fn has_others(&self, key: &Key) -> bool {
-        !key.is_first()
-            || !self
-                .first_key(&key.name, |other, _| !other.is_first())
-                .is_first()
+        !key.is_first() || self.load(&key.next().to_string()).is_some()
     }
 }
 

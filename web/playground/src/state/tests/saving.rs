@@ -68,6 +68,16 @@ fn a_record_that_cannot_be_read_is_kept_listed_and_exported() {
 }
 
 #[test]
+fn other_records_are_offered_only_if_there_are_any() {
+    let disk = disk_after(&["echo a"]);
+    assert!(!Page::on(&disk, "example").state.has_other_records);
+    disk.set("work.example@2", &disk.get(KEY).expect("a record"));
+    for link in ["example", "example@2"] {
+        assert!(Page::on(&disk, link).state.has_other_records, "{link}");
+    }
+}
+
+#[test]
 fn work_of_any_version_is_replayed_and_that_of_a_newer_one_is_left_as_it_was() {
     for (version, is_kept) in [(1, false), (99, true)] {
         let disk = disk_after(&["echo old"]);
