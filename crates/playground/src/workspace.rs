@@ -198,8 +198,10 @@ impl Workspace {
     /// Gives the draft of each file that the entry `end` has removed to the files that have newly
     /// got its text.
     fn move_renamed_drafts(&mut self, before: &FileTexts, after: &FileTexts, end: usize) {
-        let mut removed = self.drafts.clone();
-        removed.retain(|name, draft| draft.until == Some(end) && !after.contains_key(name));
+        let removed: Drafts = (self.drafts.iter())
+            .filter(|(name, draft)| draft.until == Some(end) && !after.contains_key(*name))
+            .map(|(name, draft)| (name.clone(), draft.clone()))
+            .collect();
         for (old_name, draft) in removed {
             for (name, text) in after {
                 if **text == *draft.text && before.get(name) != Some(text) {

@@ -53,15 +53,12 @@ impl Engine {
         }
 
         let is_whole = !opening.steps.is_empty() && !is_rejected && opening.stop_at.is_none();
-        let difference = is_whole
-            .then(|| difference(&session, &opening.digest))
-            .flatten();
         let workspace = Workspace::new(session, opening.drafts);
-        let update = Update {
-            is_rejected,
-            difference,
-            ..view::update(&workspace, workspace.session())
-        };
+        let mut update = view::update(&workspace, workspace.session());
+        update.is_rejected = is_rejected;
+        if is_whole {
+            update.difference = difference(workspace.session(), &update.digest, &opening.digest);
+        }
         self.workspace = Ok(workspace);
         update
     }
@@ -96,11 +93,11 @@ pub fn prerender(name: &str, lines: &[&str], lang: Lang) -> (Task, Update) {
     (view::task(&session), view::update(&workspace, &session))
 }
 
-/// Compares a replay with the digest that was stored. The first releases stored none.
-fn difference(session: &Session, digest: &str) -> Option<Difference> {
-    match digest {
-        "" => (!session.has_own_timing()).then_some(Difference::Timing),
-        _ => (session.digest() != digest).then_some(Difference::Result),
+/// Compares a replay and its digest with the digest that was stored. The first releases stored none.
+fn difference(replay: &Session, digest: &str, stored: &str) -> Option<Difference> {
+    match stored {
+        "" => (!replay.has_own_timing()).then_some(Difference::Timing),
+        _ => (digest != stored).then_some(Difference::Result),
     }
 }
 

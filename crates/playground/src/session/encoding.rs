@@ -51,11 +51,12 @@ impl Session {
         self.entries
             .iter()
             .zip(starts.chain([self.end]))
+            // A file is saved together with the input after it.
+            .filter(|(entry, _)| !matches!(entry.input, Input::Save { .. }))
             .all(|(entry, next_start)| {
                 let mut terminal = Terminal::clone(&entry.after);
                 terminal.catch_up_if_changed(entry.before.cluster.activity.changes());
-                // A file is saved together with the input after it.
-                matches!(entry.input, Input::Save { .. }) || terminal.cluster.now() == next_start
+                terminal.cluster.now() == next_start
             })
     }
 }

@@ -154,6 +154,11 @@ impl<S: State> Demo<S> {
         self.undiscovered().next().is_none()
     }
 
+    /// Returns whether the last click was refused, because its result would not fit into a link.
+    fn is_full(&self) -> bool {
+        self.no_effect == Some(Label::TooManySteps)
+    }
+
     /// Returns the first remaining discovery that is reachable, and the hint that leads to it.
     ///
     /// If none is reachable and the last step made a discovery, returns the first remaining
@@ -171,7 +176,7 @@ impl<S: State> Demo<S> {
     /// Returns the next action toward the [`goal`](Demo::goal) and the text of its hint, or `None`
     /// if there is no goal, or if playback has yet to show the result of the last step.
     pub(crate) fn hint(&self, lang: Lang) -> Option<(Action<S::Click>, String)> {
-        if self.no_effect == Some(Label::TooManySteps) {
+        if self.is_full() {
             return Some((
                 Action::Tool(Tool::Reset),
                 Label::TooManySteps.text(lang).into(),
@@ -184,7 +189,7 @@ impl<S: State> Demo<S> {
     /// Returns whether to show the takeaway. It waits for playback, so that it does not reveal the
     /// result early.
     pub(super) fn shows_takeaway(&self) -> bool {
-        self.is_complete() && !self.is_result_pending && self.no_effect != Some(Label::TooManySteps)
+        self.is_complete() && !self.is_result_pending && !self.is_full()
     }
 
     /// Returns the animations to play, and how many milliseconds of them have already passed.
@@ -276,8 +281,7 @@ impl<S: State> Reducible for Demo<S> {
         match action {
             Action::Playback(playback) => {
                 // The limit stays in view while a running figure goes on.
-                demo.no_effect
-                    .take_if(|reason| *reason != Label::TooManySteps);
+                demo.no_effect = self.no_effect.filter(|_| self.is_full());
                 return demo.play(playback).map_or(self, |()| Rc::new(demo));
             }
             Action::Click(click) => {
