@@ -40,7 +40,7 @@ const defineInspect = ({ slug, controls, maxHeight, seed }) => {
     const { permalink } = root.querySelector('[data-permalink]').dataset;
     // The expected picture of these figures is that of the result, wherever their clock stands.
     const expectsResult = ['unreachable', 'cold-start', 'slow-vpn', 'request-path'].includes(slug);
-    if (!root.dataset.playback || (root.dataset.playback === 'paused' && !expectsResult))
+    if (!root.dataset.playback || !expectsResult)
       window.states.set(permalink, [...(window.states.get(permalink) ?? []), root.cloneNode(true)]);
 
     const candidates = root.querySelectorAll(mode === 'hint' ? '.suggested' : controls);

@@ -16,6 +16,9 @@ import {
   url,
 } from './playground.mjs';
 
+/** The notice for the commands of a `link`, whose times are made up. */
+const OTHER_TIMING = /The simulator or the challenge has changed [^.]* may differ\./;
+
 const free = { ...laptop, url: `${url}example.html` };
 const stop = page => page.getByRole('button', { name: 'Stop' });
 const notices = page => page.locator(`${SETTLED} .notices`).innerText();
@@ -142,10 +145,8 @@ for (const [name, address] of new Set([
       await replaced(page);
       // It must not be refused for another reason.
       assert.match(
-        await page.locator('.notices').innerText(),
-        name.includes('compression')
-          ? /^$|damaged|more than/
-          : /^$|crashed|reached its limit|result may differ/,
+        (await page.locator('.notices').innerText()).replace(OTHER_TIMING, '').trim(),
+        name.includes('compression') ? /^$|damaged|more than/ : /^$|crashed|reached its limit/,
       );
       await prompt(page).click();
       await page.keyboard.type('typed');
