@@ -39,8 +39,8 @@ async function inNewTab(context, link, slug) {
 
 for (const [path, slug, control, verdict] of [
   ['outage/', 'request-path', '[data-part="node-b1"]', 'kubectl works, but orders fail'],
-  ['late-binding/', 'cold-start', '[data-action="send-user"]', ''],
-  ['rollout/', 'rollout', '[data-node="node-b"] [data-action="schedule"]', ''],
+  ['late-binding/', 'cold-start', '[data-action="send-user"]', 'user 1 is already at work'],
+  ['rollout/', 'rollout', '[data-node="node-b"] [data-action="schedule"]', 'the new one waits'],
 ])
   test(
     `${slug}: the button pauses, and its link and the address open that moment`,

@@ -6,6 +6,13 @@ use serde_json::Value;
 pub const PATH: &str = "tests/stored/samples.jsonl";
 /// The text of that file.
 pub const TEXT: &str = include_str!("../stored/samples.jsonl");
+const KINDS: [&str; 5] = [
+    "figure link",
+    "playground link",
+    "localStorage",
+    "export",
+    "challenge file",
+];
 
 /// Something that a user has stored, and the state that it must open to.
 pub struct Sample {
@@ -24,12 +31,16 @@ pub struct Sample {
 #[must_use]
 pub fn samples(kind: &str) -> Vec<Sample> {
     let lines: Vec<Value> = TEXT.lines().map(|line| line.parse().expect(line)).collect();
+    for (line, value) in (1..).zip(&lines) {
+        let corrected = value["corrects"].as_u64().filter(|&it| it < line);
+        assert!(
+            KINDS.iter().any(|kind| value["kind"] == *kind)
+                || corrected.is_some() && value["why"].is_string(),
+            "line {line} needs a known kind, or an earlier line that it corrects and why"
+        );
+    }
     let sample = |(line, value): (usize, &Value)| {
         let correction = lines.iter().rfind(|other| other["corrects"] == line);
-        assert!(
-            correction.is_none_or(|it| it["why"].is_string()),
-            "line {line}: say why"
-        );
         Sample {
             line,
             stored: value["stored"].clone(),

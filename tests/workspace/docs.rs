@@ -108,7 +108,7 @@ fn every_rule_of_the_volume_model_is_documented() {
 }
 
 #[test]
-fn every_documented_name_that_is_gone_has_an_upgrade_step() {
+fn the_changelog_has_upgrade_steps_for_the_old_imports_style_sheets_and_role() {
     let gone = [
         "'tsunagu-embed/vue'",
         "components/tsunagu/vue.js",

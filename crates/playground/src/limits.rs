@@ -44,7 +44,7 @@ pub const CODE_SPANS: usize = 20;
 /// The work after which a check fails. All checks together may cost as much as one input.
 pub const CHECK_STEPS: u64 = INPUT_STEPS / CHECKS as u64;
 /// The number of vanished files that are checked for a surviving copy. It applies to all pods
-/// together, and to each volume.
+/// together, and to each volume. The stored [digest](crate::Session::digest) depends on it.
 pub const LOST_FILES: usize = 20;
 /// The number of intermediate cluster states that are kept per input, for the picture to animate.
 pub const TRAIL: usize = 40;
