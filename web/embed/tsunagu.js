@@ -55,7 +55,7 @@ const engineUrls = [
 ];
 const startEngine = async () => (await import('./engine.js')).startEngine(engineUrls);
 
-/** Returns the figure in a permalink, which has the form `v1.<figure>.<body>.<checksum>`. */
+/** Returns the figure in a permalink, which starts with `v<version>.<figure>.`. */
 const figureOf = link => link.split('.')[1];
 
 /** Returns the element's challenge. Each `scenario` is a built-in challenge for free play. */

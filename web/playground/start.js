@@ -60,7 +60,7 @@ const linked = () => location.hash.slice(1) || pageName();
 function isPrerendered() {
   try {
     const start = linked() || localStorage.getItem('tsunagu.playground.last') || 'intro';
-    // A link has the form `v5.playground.<challenge>~<commands>`.
+    // A link starts with `v<version>.playground.<challenge>~<commands>`.
     const [challenge, commands] = start.split('~');
     return !commands && challenge.split('.').at(-1) === (pageName() || 'intro');
   } catch {

@@ -152,8 +152,8 @@ pub fn encode(figure: &str, body: &str) -> String {
 /// Verifies a link and splits it into its parts. The body of an older link is migrated.
 ///
 /// # Errors
-/// If the text is not a link, has a newer version, is too long, fails the checksum, cannot be
-/// migrated, or is not spelled as [`Link`] writes it.
+/// If the text is not a link, has a newer version, is too long, fails the checksum or cannot be
+/// migrated. A link that needs no migration must also be spelled as [`Link`] writes it.
 pub fn decode(link: &str) -> Result<Link<'_>, LinkError> {
     let (prefix, _) = link.split_once('.').ok_or(LinkError::NotALink)?;
     let version = prefix
