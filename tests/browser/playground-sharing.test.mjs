@@ -170,6 +170,7 @@ test('an import brings all work, and replaces none', at('dead-node'), async ({ p
   await assertAccessible(other);
   await other.getByRole('link', { name: 'Free play (2)' }).click();
   await other.getByText('$ echo exported').waitFor();
+  await other.getByRole('heading', { name: 'Free play (2)' }).waitFor();
   await click(other, 'course');
   await other.getByRole('link', { name: 'A node is dead' }).click();
   await other.locator('[data-outcome="solved"]').waitFor();

@@ -42,10 +42,15 @@ pub(crate) fn title(state: &State, key: &Key, work: Option<&Work>) -> String {
     if link.is_some_and(|link| !link.steps.is_empty()) {
         title += state.text(Text::FromLinkMark);
     }
-    if !key.is_first() {
-        title += &format!(" ({})", key.number);
+    numbered(title, key)
+}
+
+/// Adds the number of a record to the title of its challenge, unless it is the first.
+pub(crate) fn numbered(title: String, key: &Key) -> String {
+    match key.is_first() {
+        true => title,
+        false => format!("{title} ({})", key.number),
     }
-    title
 }
 
 /// Returns the link or the name that opens the challenge of a record, if this playground has one.

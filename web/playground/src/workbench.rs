@@ -12,7 +12,7 @@ use crate::state::{Action, Pane, Panel, Playback};
 use crate::task::Task;
 use crate::terminal::{Terminal, Transcript};
 use crate::text::Text;
-use crate::{ByAddress, PaneProps, is_inside, replaceable_button, steps};
+use crate::{ByAddress, PaneProps, is_inside, replaceable_button, saved, steps};
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
 use std::rc::Rc;
@@ -121,6 +121,7 @@ fn header(
         Some(number) => format!("{number}.\u{a0}{}", state.task.title),
         None => state.task.title.clone(),
     };
+    let title = saved::numbered(title, &state.record.key);
     html! {
         <div class="figure-header">
             <h2 aria-label={mark.map_or(title.clone(), |mark| format!("{mark}: {title}"))}>
