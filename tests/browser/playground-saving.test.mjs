@@ -102,6 +102,18 @@ test(
   },
 );
 
+test('text that Revert has replaced can be restored', at('example'), async ({ page }) => {
+  await replaceInFile(page, /$/, '# mine');
+  for (const [name, isMine] of [
+    ['Revert', false],
+    ['Restore my text', true],
+    ['Revert', false],
+  ]) {
+    await page.getByRole('button', { name }).click();
+    assert.equal((await fileText(page)).endsWith('# mine'), isMine, name);
+  }
+});
+
 for (const [name, block] of Object.entries({
   full: () => {
     Storage.prototype.setItem = () => {

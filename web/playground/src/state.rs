@@ -78,6 +78,8 @@ pub(crate) struct Screen {
     pub(crate) is_unfolded: bool,
     /// The file that was chosen for the editor, if any.
     pub(crate) file: Option<String>,
+    /// What the last [`Action::Replace`] of each file has done, by the file's name.
+    replacements: BTreeMap<String, Replacement>,
     /// The commands that are suggested above the prompt, for the object that the reader has clicked
     /// in the picture.
     pub(crate) offers: Rc<[String]>,
@@ -85,6 +87,13 @@ pub(crate) struct Screen {
     pub(crate) focus: Option<Field>,
     /// What a screen reader is to be told.
     news: News,
+}
+
+/// A text that Revert or a solution has put in the editor, and the text that the reader had there.
+#[derive(Clone)]
+struct Replacement {
+    text: Rc<str>,
+    typed: Rc<str>,
 }
 
 #[derive(Clone)]
@@ -336,11 +345,7 @@ impl State {
                 self.save(cx);
             }
             Action::Edit { name, text } => self.edit(&name, &text, cx),
-            Action::Replace { name, text } => {
-                self.edit(&name, &text, cx);
-                self.show_file(name);
-                self.screen.focus = Some(Field::Editor);
-            }
+            Action::Replace { name, text } => self.replace(name, &text, cx),
             Action::Describe { path, text } => self.describe(path, &text, cx),
 
             Action::FocusPrompt => self.focus_with_mouse(Field::Prompt, cx),
@@ -470,6 +475,16 @@ impl State {
         self.screen.focus = cx.browser.has_mouse().then_some(field);
     }
 
+    fn replace(&mut self, name: String, text: &str, cx: &mut Context<'_>) {
+        if let Some(typed) = self.typed_text(&name).cloned() {
+            let text = text.into();
+            (self.screen.replacements).insert(name.clone(), Replacement { text, typed });
+        }
+        self.edit(&name, text, cx);
+        self.show_file(name);
+        self.screen.focus = Some(Field::Editor);
+    }
+
     fn show_file(&mut self, name: String) {
         self.screen.file = Some(name);
         self.show_pane(Pane::Editor);
@@ -528,6 +543,16 @@ impl State {
     pub(crate) fn file(&self, name: &str) -> Option<&Rc<str>> {
         let source = self.work.source.as_ref().filter(|_| name == SOURCE);
         source.map(|source| &source.edited).or(self.files.get(name))
+    }
+
+    /// Returns the text of a file or, if that is unchanged since a button has put it there, the text
+    /// that the reader had before.
+    pub(crate) fn typed_text(&self, name: &str) -> Option<&Rc<str>> {
+        let text = self.file(name)?;
+        match self.screen.replacements.get(name) {
+            Some(replacement) if replacement.text == *text => Some(&replacement.typed),
+            _ => Some(text),
+        }
     }
 
     /// Returns how long the challenge may take to open before it counts as stuck, in milliseconds.

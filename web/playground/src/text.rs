@@ -186,6 +186,7 @@ tsunagu_i18n::texts! {
         File: "ファイル", "File";
         NewFile: "新しいファイル", "New file";
         Revert: "最初の内容に戻す", "Revert";
+        Restore: "自分の編集に戻す", "Restore my text";
         Apply: "適用", "Apply";
         SaveAndClose: "保存して閉じる", "Save and close";
         Preview: "プレビュー", "Preview";

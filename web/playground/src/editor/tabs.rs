@@ -30,7 +30,6 @@ pub(super) fn tabs(
     let new_name = new_names
         .find(|name| state.file(name).is_none() && !state.work.drafts.contains_key(name))
         .unwrap_or_default();
-    let original = original(state, file).filter(|original| **original != *file.text);
     html! {
         <div class="tabs">
             <div>
@@ -41,8 +40,8 @@ pub(super) fn tabs(
                     <Button action="new-file" aria_label={state.text(Text::NewFile)} onclick={send(Action::Replace { name: new_name, text: String::new() })}>{ "+" }</Button>
                 }
             </div>
-            if let Some(original) = original.filter(|_| is_open) {
-                <Button action="revert" onclick={send(Action::Replace { name: file.name.clone(), text: original.into() })}>{ state.text(Text::Revert) }</Button>
+            if let Some((label, text)) = way_back(state, file).filter(|_| is_open) {
+                <Button action="revert" onclick={send(Action::Replace { name: file.name.clone(), text: text.into() })}>{ state.text(label) }</Button>
             }
             if let Some((label, action)) = primary_action(state, file).filter(|_| is_open) {
                 <Button action="apply" onclick={send(action)}>{ state.text(label) }</Button>
@@ -52,6 +51,17 @@ pub(super) fn tabs(
             }
         </div>
     }
+}
+
+/// Returns the label and the text of the button that takes a file back: to what the reader had typed
+/// if a button has replaced that, and otherwise to the original. A phone has no Ctrl-Z.
+fn way_back<'a>(state: &'a State, file: &OpenFile) -> Option<(Text, &'a str)> {
+    let original = original(state, file);
+    let typed = state.typed_text(&file.name).map(|text| &**text);
+    let typed = typed.filter(|&text| !text.is_empty() && Some(text) != original);
+    [(Text::Restore, typed), (Text::Revert, original)]
+        .into_iter()
+        .find_map(|(label, text)| Some((label, text.filter(|&text| *text != *file.text)?)))
 }
 
 /// Returns the text with which a file has started, if the challenge has brought it.

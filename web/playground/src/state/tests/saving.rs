@@ -68,6 +68,24 @@ fn a_record_that_cannot_be_read_is_kept_listed_and_exported() {
 }
 
 #[test]
+fn typed_text_outlasts_several_replacements_but_not_more_typing() {
+    let (mut page, name) = (Page::on(&Disk::default(), "example"), "app.yaml");
+    let typed = |page: &Page| page.state.typed_text(name).cloned();
+    let edit = |text: &str| {
+        let (name, text) = (name.into(), text.into());
+        Action::Edit { name, text }
+    };
+    page.dispatch(edit("mine"));
+    for text in ["step 1", "step 2", "step 2"] {
+        let (name, text) = (name.into(), text.into());
+        page.dispatch(Action::Replace { name, text });
+        assert_eq!(typed(&page), Some("mine".into()));
+    }
+    page.dispatch(edit("step 2, and more"));
+    assert_eq!(typed(&page), Some("step 2, and more".into()));
+}
+
+#[test]
 fn other_records_are_offered_only_if_there_are_any() {
     let disk = disk_after(&["echo a"]);
     assert!(!Page::on(&disk, "example").state.has_other_records);
