@@ -104,6 +104,7 @@ test(
 
 test('text that Revert has replaced can be restored', at('example'), async ({ page }) => {
   await replaceInFile(page, /$/, '# mine');
+  await type(page, 'rm app.yaml');
   for (const [name, isMine] of [
     ['Revert', false],
     ['Restore my text', true],

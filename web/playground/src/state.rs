@@ -7,6 +7,7 @@
 //! is writing a challenge file, and runs it in the playground to try it out.
 
 mod announcement;
+mod editing;
 mod opening;
 mod playback;
 mod queue;
@@ -25,12 +26,12 @@ use crate::target::{PREVIEW, Target};
 use crate::text::Text;
 use crate::work::Work;
 use announcement::News;
+use editing::Replacement;
 use queue::{Queue, TIMEOUT};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use tsunagu_protocol::{
-    Change, Completions, Draft, FILE_BYTES, INTRO, Input, Listing, Progress, Request, Shared, Task,
-    View, challenge_file,
+    Change, Completions, FILE_BYTES, INTRO, Input, Listing, Progress, Request, Shared, Task, View,
 };
 
 /// The name of an author's challenge file in the editor.
@@ -87,13 +88,6 @@ pub(crate) struct Screen {
     pub(crate) focus: Option<Field>,
     /// What a screen reader is to be told.
     news: News,
-}
-
-/// A text that Revert or a solution has put in the editor, and the text that the reader had there.
-#[derive(Clone)]
-struct Replacement {
-    text: Rc<str>,
-    typed: Rc<str>,
 }
 
 #[derive(Clone)]
@@ -440,49 +434,8 @@ impl State {
         self.focus_with_mouse(Field::Prompt, cx);
     }
 
-    fn edit(&mut self, name: &str, text: &str, cx: &mut Context<'_>) {
-        match &mut self.work.source {
-            Some(source) if name == SOURCE => source.edited = text.into(),
-            _ => {
-                self.work.drafts.insert(name.into(), Draft::new(text));
-                self.files.insert(name.into(), text.into());
-                self.queue.push(Request::Edit {
-                    name: name.into(),
-                    text: text.into(),
-                });
-            }
-        }
-        self.screen.panel = None;
-        self.save(cx);
-    }
-
-    /// A text does not change the cluster, so the steps so far stay valid.
-    fn describe(&mut self, path: &[&str], text: &str, cx: &mut Context<'_>) {
-        if let Some(source) = &mut self.work.source {
-            for file in [&mut source.edited, &mut source.previewed] {
-                if let Some(changed) =
-                    challenge_file::set_text(file, path, self.props.lang.tag(), text)
-                {
-                    *file = changed.into();
-                }
-            }
-        }
-        self.screen.panel = None;
-        self.save(cx);
-    }
-
     fn focus_with_mouse(&mut self, field: Field, cx: &Context<'_>) {
         self.screen.focus = cx.browser.has_mouse().then_some(field);
-    }
-
-    fn replace(&mut self, name: String, text: &str, cx: &mut Context<'_>) {
-        if let Some(typed) = self.typed_text(&name).cloned() {
-            let text = text.into();
-            (self.screen.replacements).insert(name.clone(), Replacement { text, typed });
-        }
-        self.edit(&name, text, cx);
-        self.show_file(name);
-        self.screen.focus = Some(Field::Editor);
     }
 
     fn show_file(&mut self, name: String) {
@@ -537,22 +490,6 @@ impl State {
     /// Returns whether a wide screen shows more of the editor than the names of its files.
     pub(crate) fn is_editor_open(&self) -> bool {
         self.screen.is_unfolded || self.view.edited_file.is_some()
-    }
-
-    /// Returns the text of a file in the editor, which may be the author's challenge.
-    pub(crate) fn file(&self, name: &str) -> Option<&Rc<str>> {
-        let source = self.work.source.as_ref().filter(|_| name == SOURCE);
-        source.map(|source| &source.edited).or(self.files.get(name))
-    }
-
-    /// Returns the text of a file or, if that is unchanged since a button has put it there, the text
-    /// that the reader had before.
-    pub(crate) fn typed_text(&self, name: &str) -> Option<&Rc<str>> {
-        let text = self.file(name)?;
-        match self.screen.replacements.get(name) {
-            Some(replacement) if replacement.text == *text => Some(&replacement.typed),
-            _ => Some(text),
-        }
     }
 
     /// Returns how long the challenge may take to open before it counts as stuck, in milliseconds.

@@ -57,7 +57,7 @@ pub(super) fn tabs(
 /// if a button has replaced that, and otherwise to the original. A phone has no Ctrl-Z.
 fn way_back<'a>(state: &'a State, file: &OpenFile) -> Option<(Text, &'a str)> {
     let original = original(state, file);
-    let typed = state.typed_text(&file.name).map(|text| &**text);
+    let typed = state.replaced_text(&file.name).map(|text| &**text);
     let typed = typed.filter(|&text| !text.is_empty() && Some(text) != original);
     [(Text::Restore, typed), (Text::Revert, original)]
         .into_iter()

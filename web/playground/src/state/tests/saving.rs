@@ -68,21 +68,32 @@ fn a_record_that_cannot_be_read_is_kept_listed_and_exported() {
 }
 
 #[test]
-fn typed_text_outlasts_several_replacements_but_not_more_typing() {
-    let (mut page, name) = (Page::on(&Disk::default(), "example"), "app.yaml");
-    let typed = |page: &Page| page.state.typed_text(name).cloned();
-    let edit = |text: &str| {
-        let (name, text) = (name.into(), text.into());
-        Action::Edit { name, text }
-    };
-    page.dispatch(edit("mine"));
-    for text in ["step 1", "step 2", "step 2"] {
-        let (name, text) = (name.into(), text.into());
-        page.dispatch(Action::Replace { name, text });
-        assert_eq!(typed(&page), Some("mine".into()));
+fn replaced_text_outlasts_commands_and_replacements_but_not_more_typing() {
+    let name = "app.yaml";
+    for command in ["ls", "rm app.yaml", "echo output > app.yaml"] {
+        let mut page = Page::on(&Disk::default(), "example");
+        let edit = |text: &str| {
+            let (name, text) = (name.into(), text.into());
+            Action::Edit { name, text }
+        };
+        page.dispatch(edit("mine"));
+        page.run(command);
+        assert_eq!(page.state.replaced_text(name), None, "{command}");
+        for text in ["step 1", "step 2", "step 2"] {
+            page.dispatch(Action::Replace {
+                name: name.into(),
+                text: text.into(),
+            });
+            page.run(command);
+            assert_eq!(
+                page.state.replaced_text(name),
+                Some(&"mine".into()),
+                "{command}"
+            );
+        }
+        page.dispatch(edit("step 2, and more"));
+        assert_eq!(page.state.replaced_text(name), None, "{command}");
     }
-    page.dispatch(edit("step 2, and more"));
-    assert_eq!(typed(&page), Some("step 2, and more".into()));
 }
 
 #[test]
