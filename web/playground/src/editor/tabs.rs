@@ -54,7 +54,8 @@ pub(super) fn tabs(
 }
 
 /// Returns the label and the text of the button that takes a file back: to what the reader had typed
-/// if a button has replaced that, and otherwise to the original. A phone has no Ctrl-Z.
+/// if a button has replaced that and it is not empty, and otherwise to the original. A phone has no
+/// Ctrl-Z.
 fn way_back<'a>(state: &'a State, file: &OpenFile) -> Option<(Text, &'a str)> {
     let original = original(state, file);
     let typed = state.replaced_text(&file.name).map(|text| &**text);

@@ -4,7 +4,7 @@ use super::{Context, Field, SOURCE, State};
 use std::rc::Rc;
 use tsunagu_protocol::{Draft, Request, challenge_file};
 
-/// A text that Revert or a solution has put in the editor, and the text that the reader had there.
+/// A text that a button has put in the editor, and the draft that it has replaced.
 #[derive(Clone)]
 pub(super) struct Replacement {
     text: Rc<str>,
@@ -64,13 +64,13 @@ impl State {
     }
 
     /// Returns the editor's last text of a file, even if a command has since overwritten or removed
-    /// the file.
+    /// the file. A file that was never edited has its own text.
     fn draft(&self, name: &str) -> Option<&Rc<str>> {
         let draft = self.work.drafts.get(name).map(|draft| &draft.text);
         self.source_text(name).or(draft).or(self.files.get(name))
     }
 
-    /// Returns the reader's text of a file if a button has replaced it, and nothing was typed since.
+    /// Returns the draft that a button has replaced, for as long as the button's text is the draft.
     pub(crate) fn replaced_text(&self, name: &str) -> Option<&Rc<str>> {
         let Replacement { text, typed } = self.screen.replacements.get(name)?;
         (text != typed && self.draft(name) == Some(text)).then_some(typed)
