@@ -68,8 +68,9 @@ for (const [slug, figures] of sample(Object.entries(lessons), 4)) {
         await page.waitForLoadState('domcontentloaded');
         await useControls();
         release();
-        for (const code of expected)
-          await page.locator(`[data-ready] [data-permalink="${code}"]`).waitFor();
+        // A running figure pauses when it leaves the screen, so the moment in its link varies.
+        for (const [, figure, body] of expected.map(code => code.split('.')))
+          await page.locator(`[data-ready] [data-permalink*=".${figure}.${body}."]`).waitFor();
         compared += expected.length;
       }
       assert.ok(compared >= (await page.locator('.figure:visible').count()));
