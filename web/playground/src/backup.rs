@@ -66,7 +66,7 @@ fn decode(bytes: &[u8]) -> Result<String, Text> {
     options.set_fatal(true);
     TextDecoder::new_with_label_and_options(encoding.name(), &options)
         .and_then(|decoder| decoder.decode_with_u8_array(bytes))
-        .map_err(|_| Text::FileNotText)
+        .map_err(|_| Text::FileNotUtf8)
 }
 
 #[derive(PartialEq, Properties)]

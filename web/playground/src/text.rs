@@ -113,7 +113,7 @@ tsunagu_i18n::texts! {
         More: "ほか {count} 件", "and {count} more";
         FileTooLarge: "ファイルが上限の 20 MB を超えている。", "The file is larger than the limit of 20 MB.";
         FileNotRead: "ファイルを読み込めなかった。", "The browser could not read the file.";
-        FileNotText:
+        FileNotUtf8:
             "ファイルの文字コードが UTF-8 ではないため、読み込まなかった。UTF-8 で保存し直してから、もう一度選ぶ。",
             "The file was not read, because it is not text in UTF-8. Save it as UTF-8, and choose it again.";
         SavedWork: "保存した作業", "Saved work";
