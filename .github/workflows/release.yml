@@ -16,8 +16,8 @@ jobs:
       matrix:
         include:
           # The container has an older glibc than the runner, so the binary runs on more systems.
-          - { runner: ubuntu-24.04, container: 'rust:1.95-bookworm' }
-          - { runner: ubuntu-24.04-arm, container: 'rust:1.95-bookworm' }
+          - { runner: ubuntu-24.04, container: 'rust:1.100-bookworm' }
+          - { runner: ubuntu-24.04-arm, container: 'rust:1.100-bookworm' }
           - { runner: macos-15-intel }
           - { runner: macos-15 }
     runs-on: ${{ matrix.runner }}
@@ -28,7 +28,7 @@ jobs:
         with:
           persist-credentials: false
       - if: runner.os == 'macOS'
-        run: rustup toolchain install 1.95 --profile minimal && rustup default 1.95
+        run: rustup toolchain install 1.100 --profile minimal && rustup default 1.100
       - run: cargo xtask dist cli
       - name: Check that the tag is the version
         run: test "$(target/dist/tsunagu --version)" = "tsunagu ${GITHUB_REF_NAME#v}"

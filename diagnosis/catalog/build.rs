@@ -77,7 +77,7 @@ fn build() -> Result<(), Vec<String>> {
     for rule in &mut rules {
         rule.near_misses.clear();
     }
-    let bytes = postcard::to_allocvec(&(drivers, rules)).expect("the catalog should serialize");
+    let bytes = postcard::to_vec(&(drivers, rules)).expect("the catalog should serialize");
     let directory = PathBuf::from(env::var_os("OUT_DIR").expect("Cargo should set OUT_DIR"));
     fs::write(directory.join("catalog.bin"), bytes).map_err(|error| vec![error.to_string()])
 }

@@ -7,6 +7,9 @@ pub mod stored;
 pub mod text;
 pub mod volume_fixture;
 
+// Needed for the features that it enables; see Cargo.toml.
+use proptest as _;
+
 /// The directory of the story files.
 pub const STORIES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/stories");
 

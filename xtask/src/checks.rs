@@ -249,7 +249,7 @@ const LINTS: Lane = &[
     Check::new("doc", "cargo doc --workspace --no-deps"),
     Check::new(
         "no-std",
-        "cargo check --package tsunagu-lessons --target thumbv7em-none-eabi",
+        "cargo check --package tsunagu-lessons --target x86_64-unknown-none",
     )
     .requires(&[Requirement::BareMetalTarget]),
 ];

@@ -72,7 +72,7 @@ impl Requirement {
     fn install(self) -> Result<()> {
         match self {
             Requirement::WasmTarget => install_target("wasm32-unknown-unknown"),
-            Requirement::BareMetalTarget => install_target("thumbv7em-none-eabi"),
+            Requirement::BareMetalTarget => install_target("x86_64-unknown-none"),
             Requirement::Trunk => TRUNK.install(),
             Requirement::WasmBindgen => {
                 Requirement::WasmTarget.install()?;
@@ -107,17 +107,19 @@ struct CargoTool {
 }
 
 const TRUNK: CargoTool = CargoTool {
+    // It does not compile without a TLS library, and this one needs no system package.
+    options: "--no-default-features --features rustls --locked",
     prebuilt: true,
-    ..CargoTool::new("trunk", "0.21.14")
+    ..CargoTool::new("trunk", "0.22.1")
 };
 const WASM_BINDGEN: CargoTool = CargoTool {
     binary: "wasm-bindgen",
     package: "wasm-bindgen-cli",
     version: None,
-    // No `--locked`: the tool's lock file pins a dependency version that is no longer available.
-    options: "--no-default-features --bin wasm-bindgen --bin wasm-bindgen-test-runner",
+    options: "--no-default-features --locked --bin wasm-bindgen --bin wasm-bindgen-test-runner",
     prebuilt: false,
 };
+/// Not 0.15.2, whose lock file pins a version of `webpki-roots` that Cargo could not download.
 const WASM_PACK: CargoTool = CargoTool {
     prebuilt: true,
     ..CargoTool::new("wasm-pack", "0.14.0")
@@ -345,11 +347,10 @@ fn check_node() -> Result<()> {
     let version = output("node --print process.versions.node");
     let major = version.and_then(|version| version.split('.').next()?.parse::<u32>().ok());
     ensure!(
-        major >= Some(20) && which::which("npm").is_ok(),
-        "Node 20 or later with npm was not found. Install it.\n  \
-         Debian 13: sudo apt-get install --yes nodejs npm\n  \
-         macOS:     brew install node\n  \
-         With nvm:  nvm install --lts"
+        major >= Some(26) && which::which("npm").is_ok(),
+        "Node 26 or later with npm was not found. Install it.\n  \
+         With nvm: nvm install 26\n  \
+         macOS:    brew install node"
     );
     Ok(())
 }

@@ -4,14 +4,14 @@ runs:
   using: composite
   steps:
     - run: |
-        rustup toolchain install 1.95 --profile minimal --component clippy,rustfmt
-        rustup default 1.95
+        rustup toolchain install 1.100 --profile minimal --component clippy,rustfmt
+        rustup default 1.100
         sudo apt-get update --quiet
         sudo apt-get install --yes --quiet fonts-noto-cjk
       shell: bash
     - uses: actions/setup-node@v5
       with:
-        node-version: 22
+        node-version: 26
         package-manager-cache: false
     # For the Kubernetes binaries, and for prebuilt copies of Trunk and cargo-deny.
     - uses: mamba-org/setup-micromamba@v2

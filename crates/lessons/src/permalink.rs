@@ -134,7 +134,7 @@ pub fn read<T: Serialize + DeserializeOwned>(body: &str) -> Result<T, LinkError>
 }
 
 fn serialize(state: &impl Serialize) -> Vec<u8> {
-    postcard::to_allocvec(state).expect("postcard can serialize the state")
+    postcard::to_vec(state).expect("postcard can serialize the state")
 }
 
 /// Adds the version, figure name and checksum to an encoded body.

@@ -7,7 +7,7 @@
 //! same tree, but keeps what it can of damaged input. Only the diagnosis needs that.
 
 use crate::tree::{Entry, Value, YamlNode};
-use granit_parser::{Event, Marker, Parser, ScalarStyle, StrInput};
+use granit_parser::{Event, Marker, Parser, StrInput};
 use std::borrow::Cow;
 use std::collections::{HashMap, HashSet};
 use std::ops::Range;
@@ -207,14 +207,17 @@ impl<'t> TreeBuilder<'_, 't> {
             match self.parser.next()? {
                 Ok((event, span))
                     if event.is_node()
-                        || matches!(event, Event::SequenceEnd | Event::MappingEnd) =>
+                        || matches!(
+                            event,
+                            Event::SequenceEnd { .. } | Event::MappingEnd { .. }
+                        ) =>
                 {
                     let (start, end) = (self.input_line(&span.start), self.input_line(&span.end));
                     match event.scalar() {
-                        Some((text, ScalarStyle::Plain)) if is_omission(text) => {
+                        Some((text, style)) if style.is_plain() && is_omission(text) => {
                             self.skipped_lines.push(start)
                         }
-                        Some((_, style)) if style != ScalarStyle::Plain && start < end => {
+                        Some((_, style)) if !style.is_plain() && start < end => {
                             self.scalar_lines.push(start..end)
                         }
                         _ => {}
@@ -255,8 +258,13 @@ impl<'t> TreeBuilder<'_, 't> {
         let anchor = event.anchor_id();
         let mut is_string = false;
         let value = match event {
-            Event::Scalar(text, style, _, tag) => {
-                let is_untyped = style == ScalarStyle::Plain && tag.is_none();
+            Event::Scalar {
+                value: text,
+                style,
+                tag,
+                ..
+            } => {
+                let is_untyped = style.is_plain() && tag.is_none();
                 let is_typed =
                     tag.is_some_and(|it| ["bool", "float", "int"].contains(&it.suffix()));
                 is_string = self.is_verbatim && !is_untyped && !is_typed;
@@ -266,8 +274,8 @@ impl<'t> TreeBuilder<'_, 't> {
                     text => Value::Text(on_one_line(text)),
                 }
             }
-            Event::SequenceStart(..) => self.build_sequence(depth + 1),
-            Event::MappingStart(..) => self.build_mapping(depth + 1),
+            Event::SequenceStart { .. } => self.build_sequence(depth + 1),
+            Event::MappingStart { .. } => self.build_mapping(depth + 1),
             _ => {
                 let Some(node) = event.alias_id().and_then(|id| self.expand(id, depth)) else {
                     self.skip(line, "the alias is undefined, or expands to too much data");
@@ -294,7 +302,7 @@ impl<'t> TreeBuilder<'_, 't> {
     fn build_sequence(&mut self, depth: usize) -> Value<'t> {
         let mut items = Vec::new();
         while let Some((event, line)) = self.next_event()
-            && !matches!(event, Event::SequenceEnd)
+            && !matches!(event, Event::SequenceEnd { .. })
         {
             items.extend(self.build_node(event, line, depth));
         }
@@ -305,9 +313,9 @@ impl<'t> TreeBuilder<'_, 't> {
         let mut entries = Vec::new();
         let mut merged = Vec::new();
         while let Some((event, line)) = self.next_event()
-            && !matches!(event, Event::MappingEnd)
+            && !matches!(event, Event::MappingEnd { .. })
         {
-            let is_merge_key = event.scalar() == Some(("<<", ScalarStyle::Plain));
+            let is_merge_key = matches!(event.scalar(), Some(("<<", style)) if style.is_plain());
             let key = self.build_node(event, line, depth);
             // The value gets the line number of its key, so that diagnostics cite that line.
             let value = self

@@ -73,7 +73,6 @@ impl Report {
     }
 
     /// Returns the exit code for the benchmark's `main`.
-    #[must_use]
     pub fn exit_code(&self) -> ExitCode {
         ExitCode::from(u8::from(self.has_failed))
     }

@@ -92,7 +92,7 @@ pub(crate) fn check_all(index: &Index<'_>, diagnostic: &Diagnostic) -> Vec<Fix> 
             "もう一度診断します。ここまでの手順でデータは保護されますが、復旧するとは限りません。",
             "Run the diagnosis again. The steps above protect the data, but may not be enough to recover."
         );
-        let follow_up = Some(follow_up).filter(|_| !fixes.is_empty());
+        let follow_up = (!fixes.is_empty()).then_some(follow_up);
         fixes.splice(..0, Fix::precautions(index, &subject, follow_up));
     }
     fixes

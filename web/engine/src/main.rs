@@ -1,6 +1,6 @@
 //! The WebAssembly module of the web worker, which `web/playground/engine.js` starts.
 
-use gloo::worker::{Bincode, Codec};
+use gloo::worker::{Codec, Postcard};
 use js_sys::Function;
 use std::cell::RefCell;
 use tsunagu_engine::Engine;
@@ -16,9 +16,9 @@ thread_local! {
 pub fn respond(request: JsValue, post: &Function) {
     let send = |reply: Reply| {
         // If posting fails, there is no other way to tell the page.
-        let _ = post.call1(&JsValue::NULL, &Bincode::encode(reply));
+        let _ = post.call1(&JsValue::NULL, &Postcard::encode(reply));
     };
-    let request = Bincode::decode(request);
+    let request = Postcard::decode(request);
     let on_stage = |stage| send(Reply::Stage(stage));
     send(ENGINE.with_borrow_mut(|engine| engine.respond(request, on_stage)));
 }

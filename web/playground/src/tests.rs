@@ -2,7 +2,7 @@
 
 use crate::Playground;
 use gloo::utils::{body, document};
-use gloo::worker::{Bincode, Codec};
+use gloo::worker::{Codec, Postcard};
 use js_sys::Function;
 use std::time::Duration;
 use tsunagu_engine::Engine;
@@ -34,7 +34,7 @@ async fn mount() -> Element {
     body().append_child(&root).expect("a valid child");
     let mut engine = Engine::default();
     let respond = Closure::<dyn FnMut(JsValue) -> JsValue>::new(move |it| {
-        Bincode::encode(engine.respond(Bincode::decode(it), drop))
+        Postcard::encode(engine.respond(Postcard::decode(it), drop))
     });
     let props = yew::props!(crate::PlaygroundProps {
         lang: Lang::En,

@@ -6,7 +6,7 @@
 use crate::state::Signal;
 use gloo::events::EventListener;
 use gloo::timers::callback::Interval;
-use gloo::worker::{Bincode, Codec};
+use gloo::worker::{Codec, Postcard};
 use js_sys::{Error, Function, Promise};
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
@@ -80,13 +80,13 @@ impl Connection {
         let signal = self.signal.clone();
         let ticks = Interval::new(TICK, move || signal.emit(Signal::Tick));
         self.listeners.replace(Some((listener, ticks)));
-        let _ = worker.post_message(&Bincode::encode(request));
+        let _ = worker.post_message(&Postcard::encode(request));
     }
 
     fn receive(&self, message: JsValue) {
         let signal = match message.is_null() {
             true => Signal::Trapped,
-            false => Signal::Reply(Bincode::decode(message)),
+            false => Signal::Reply(Postcard::decode(message)),
         };
         if !matches!(signal, Signal::Reply(Reply::Stage(_))) {
             self.listeners.take();

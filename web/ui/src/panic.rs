@@ -6,7 +6,6 @@ use web_sys::{CustomEvent, CustomEventInit};
 
 /// Returns a hook that reports panics as a `tsunagu:panic` event, and then to the previous hook,
 /// such as that of the test runner.
-#[must_use]
 pub fn panic_hook() -> Box<dyn Fn(&PanicHookInfo<'_>) + Send + Sync> {
     let previous = std::panic::take_hook();
     Box::new(move |panic| {

@@ -406,7 +406,7 @@ pub fn quiz_verdict(lang: Lang) -> Verdict {
 /// describes only that moment.
 #[must_use]
 pub fn verdict(simulation: &Simulation, guess: Option<Guess>, now: Millis, lang: Lang) -> Verdict {
-    let fix = Some(simulation.outage.fix).filter(|_| now == simulation.outage.fix_delay);
+    let fix = (now == simulation.outage.fix_delay).then_some(simulation.outage.fix);
     let moment = match simulation.in_progress(now) {
         None | Some(WaitReason::Ready) => return final_verdict(simulation, guess, lang),
         _ if fix == Some(Fix::Taint) => Moment::Tainted,

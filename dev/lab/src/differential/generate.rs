@@ -66,7 +66,10 @@ pub(super) fn nodes(random: &mut Random, seed: u32) -> Vec<Node> {
     let node = |(suffix, zone)| Node {
         name: format!("node-{seed}{suffix}"),
         zone,
-        rack: Some(random.pick(["rack-1", "rack-2", "rack-3"])).filter(|_| random.percent(90)),
+        rack: {
+            let rack = random.pick(["rack-1", "rack-2", "rack-3"]);
+            random.percent(90).then_some(rack)
+        },
         size: random.pick([4, 4, 8]),
         gpus: if suffix == 'a' {
             2

@@ -125,7 +125,7 @@ fn keys(text: &str) -> Vec<Key> {
     let mut open: Vec<Option<bool>> = Vec::new();
     for (event, span) in Parser::new_from_str(text).map(Result::unwrap) {
         match event {
-            Event::Scalar(key, ..) if open.last() == Some(&Some(true)) => {
+            Event::Scalar { value: key, .. } if open.last() == Some(&Some(true)) => {
                 path.push(key.into_owned());
                 keys.push(Key {
                     path: path.clone(),
@@ -135,16 +135,16 @@ fn keys(text: &str) -> Vec<Key> {
                 *open.last_mut().unwrap() = Some(false);
                 continue;
             }
-            Event::MappingStart(..) => {
+            Event::MappingStart { .. } => {
                 open.push(Some(true));
                 continue;
             }
-            Event::SequenceStart(..) => {
+            Event::SequenceStart { .. } => {
                 open.push(None);
                 continue;
             }
-            Event::MappingEnd | Event::SequenceEnd => drop(open.pop()),
-            Event::Scalar(..) | Event::Alias(..) => {}
+            Event::MappingEnd { .. } | Event::SequenceEnd { .. } => drop(open.pop()),
+            Event::Scalar { .. } | Event::Alias { .. } => {}
             _ => continue,
         }
         // A value has ended.

@@ -202,7 +202,7 @@ pub fn cluster(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
 /// Shows the time on the clock. Until the reader has guessed, that is the moment of the failure,
 /// because anything later would reveal the answer.
 fn node_failure(scene: node_failure::Scene, state: node_failure::FigureState) -> Terminal {
-    let elapsed = Some(state.elapsed).filter(|_| scene.reveals(state));
+    let elapsed = scene.reveals(state).then_some(state.elapsed);
     let (world, history) =
         node_failure::trace::cluster_at(&state.outage, elapsed.unwrap_or_default());
     let terminal = failed_node(&world, &history);
