@@ -7,7 +7,7 @@ use crate::error::{Location, Result, SourceError};
 use crate::limits::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
-use serde_saphyr::MergeKeyPolicy;
+use serde_saphyr::{MergeKeyPolicy, TagPolicy};
 use std::ops::Deref;
 
 /// Deserializes one YAML or JSON document in UTF-8.
@@ -26,7 +26,7 @@ pub(crate) fn parse<T: DeserializeOwned>(bytes: &[u8]) -> Result<T> {
             enforce_alias_anchor_ratio: false,
         },
         merge_keys: MergeKeyPolicy::Error,
-        reject_unsupported_tags: true,
+        tag_policy: TagPolicy::RejectUnsupported,
         strict_booleans: true,
         with_snippet: false,
     };
