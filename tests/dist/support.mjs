@@ -12,11 +12,12 @@ export const [, version] = readFileSync(repoPath('Cargo.toml'), 'utf8').match(/^
 
 export const releasePath = name => repoPath(`dist/release/${name}`);
 
+const temporaryRoot = mkdtempSync(join(tmpdir(), 'tsunagu-dist-'));
+process.on('exit', () => rmSync(temporaryRoot, { recursive: true, force: true }));
+
 /** Creates a directory outside the repository, which is removed when the tests end. */
 export function temporaryDirectory() {
-  const directory = mkdtempSync(join(tmpdir(), 'tsunagu-dist-'));
-  process.on('exit', () => rmSync(directory, { recursive: true, force: true }));
-  return directory;
+  return mkdtempSync(join(temporaryRoot, 'test-'));
 }
 
 /** Runs a command and returns its output. If it fails, the error includes that output. */

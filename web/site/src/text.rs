@@ -20,10 +20,16 @@ texts! {
         BetLesson: "レッスン 3 で理由を確かめる", "Find out why in lesson 3";
         Chapter: "『sharin』の章「CSI とボリューム」のデモ", "From the chapter “CSI とボリューム” of the book sharin";
         Embedding: "本に埋め込む", "Embed it in your book";
+        EmbeddingPage:
+            "章にはこう書く。すでに `<script setup>` がある章では、`import` の行をその中に足す。",
+            "Add this to a chapter. If the chapter already has a `<script setup>`, put the `import` line into that one.";
+        EmbeddingCommit:
+            "CI はこのアーカイブからインストールするので、章、`package.json`、ロックファイルと一緒にアーカイブもコミットする。",
+            "Commit the archive together with the chapter, `package.json` and the lockfile, because your CI installs from it.";
         // In these two, the brackets mark the text of a link.
-        EmbeddingSteps:
-            "[Tsunagu のリポジトリ]で `cargo xtask dist npm` を実行し、`dist/release` にできたパッケージを VitePress のサイトに `npm install` する。章にはこう書く。",
-            "Run `cargo xtask dist npm` in [Tsunagu's repository], and `npm install` the package from `dist/release` in your VitePress site. Then add this to a chapter:";
+        EmbeddingInstall:
+            "[Tsunagu のリポジトリ]で `cargo xtask dist npm` を実行し、`dist/release` にできたアーカイブを VitePress の本の `package.json` と同じディレクトリにコピーする。そこで、本が使っているパッケージマネージャーのコマンドを実行する。",
+            "Run `cargo xtask dist npm` in [Tsunagu's repository], and copy the archive from `dist/release` next to the `package.json` of your VitePress book. In that directory, run the command of the package manager that the book uses:";
         OtherHosts:
             "ほかの図と、mdBook、HTML、iframe での手順は、リポジトリの [`docs/embedding.md`] にある。",
             "[`docs/embedding.md`] in the repository lists the other figures, and covers mdBook, plain HTML and iframes.";

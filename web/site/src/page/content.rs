@@ -251,6 +251,8 @@ fn playground_section(
 
 fn embedding_section(repository_url: Option<&str>, lang: Lang) -> Html {
     let guide_url = repository_url.map(|url| format!("{url}/blob/HEAD/docs/embedding.md"));
+    let archive = concat!("./tsunagu-embed-", env!("CARGO_PKG_VERSION"), ".tgz");
+    let commands = format!("pnpm add -D {archive}\nnpm install -D {archive}");
     let recipe = format!(
         "<script setup>\nimport VolumesDemo from 'tsunagu-embed/vue/volumes'\n</script>\n\n\
          <VolumesDemo lang=\"{}\" />",
@@ -259,8 +261,11 @@ fn embedding_section(repository_url: Option<&str>, lang: Lang) -> Html {
     html! {
         <section class="prose" id="embedding">
             <h2>{ SiteText::Embedding.text(lang) }</h2>
-            <p>{ with_link(SiteText::EmbeddingSteps.text(lang), repository_url) }</p>
+            <p>{ with_link(SiteText::EmbeddingInstall.text(lang), repository_url) }</p>
+            <pre><code>{ commands }</code></pre>
+            <p>{ inline_code(SiteText::EmbeddingPage.text(lang)) }</p>
             <pre><code>{ recipe }</code></pre>
+            <p>{ inline_code(SiteText::EmbeddingCommit.text(lang)) }</p>
             <p>{ with_link(SiteText::OtherHosts.text(lang), guide_url.as_deref()) }</p>
         </section>
     }
