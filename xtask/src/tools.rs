@@ -207,7 +207,7 @@ impl CargoTool {
     }
 }
 
-/// A browser or browser driver, which comes from the operating system's package manager.
+/// A browser or browser driver, which is installed on the system and not into the cache.
 struct SystemTool {
     name: &'static str,
     /// The environment variable that holds the path of the tool. If set, it overrides the search.
@@ -215,8 +215,8 @@ struct SystemTool {
     /// Names on the `PATH`, and absolute paths on macOS.
     candidates: &'static [&'static str],
     debian_packages: &'static str,
-    /// `None` for a tool that does not run on macOS.
-    homebrew_cask: Option<&'static str>,
+    /// How to install the tool on macOS, or `None` if it does not run there.
+    on_macos: Option<&'static str>,
 }
 
 const CHROME: SystemTool = SystemTool {
@@ -233,7 +233,7 @@ const CHROME: SystemTool = SystemTool {
         "/Applications/Chromium.app/Contents/MacOS/Chromium",
     ],
     debian_packages: "chromium chromium-headless-shell fonts-noto-cjk",
-    homebrew_cask: Some("google-chrome"),
+    on_macos: Some("brew install --cask google-chrome"),
 };
 
 const CHROMEDRIVER: SystemTool = SystemTool {
@@ -241,7 +241,14 @@ const CHROMEDRIVER: SystemTool = SystemTool {
     variable: "CHROMEDRIVER",
     candidates: &["chromedriver"],
     debian_packages: "chromium-driver",
-    homebrew_cask: Some("chromedriver"),
+    // Homebrew has disabled its cask.
+    on_macos: Some(
+        "download it from https://googlechromelabs.github.io/chrome-for-testing/, and set\n          \
+         CHROMEDRIVER to the unpacked program. With Node, this does both, where MAJOR is the\n          \
+         first number of Chrome's version:\n          \
+         export CHROMEDRIVER=\"$(npx --yes @puppeteer/browsers install chromedriver@MAJOR \
+         --path ~/.cache/tsunagu --format '{{path}}')\"",
+    ),
 };
 
 const FIREFOX: SystemTool = SystemTool {
@@ -253,7 +260,7 @@ const FIREFOX: SystemTool = SystemTool {
         "/Applications/Firefox.app/Contents/MacOS/firefox",
     ],
     debian_packages: "firefox-esr",
-    homebrew_cask: Some("firefox"),
+    on_macos: Some("brew install --cask firefox"),
 };
 
 const WEBKIT_DRIVER: SystemTool = SystemTool {
@@ -261,7 +268,7 @@ const WEBKIT_DRIVER: SystemTool = SystemTool {
     variable: "TSUNAGU_WEBKIT_DRIVER",
     candidates: &["WebKitWebDriver"],
     debian_packages: "webkit2gtk-driver",
-    homebrew_cask: None,
+    on_macos: None,
 };
 
 const XVFB: SystemTool = SystemTool {
@@ -269,7 +276,7 @@ const XVFB: SystemTool = SystemTool {
     variable: "TSUNAGU_XVFB",
     candidates: &["Xvfb"],
     debian_packages: "xvfb",
-    homebrew_cask: None,
+    on_macos: None,
 };
 
 impl SystemTool {
@@ -297,8 +304,8 @@ impl SystemTool {
             run("apt-get update --quiet")?;
             return run(&apt_install);
         }
-        let on_macos = match self.homebrew_cask {
-            Some(cask) => format!("\n  macOS:  brew install --cask {cask}"),
+        let on_macos = match self.on_macos {
+            Some(advice) => format!("\n  macOS:  {advice}"),
             None => String::new(),
         };
         bail!(
