@@ -23,13 +23,13 @@ jobs:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           ref: ${{ github.event.workflow_run.head_sha || github.sha }}
           persist-credentials: false
       - uses: ./.github/actions/setup
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - env:
           TSUNAGU_SITE_URL: ${{ steps.pages.outputs.base_url }}
           TSUNAGU_REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
@@ -37,7 +37,7 @@ jobs:
           cargo xtask dist site
           mkdir site
           tar -xzf dist/release/tsunagu-site-*.tar.gz -C site --strip-components 1
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: site
 
@@ -52,4 +52,4 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -24,7 +24,7 @@ jobs:
     container: ${{ matrix.container }}
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - if: runner.os == 'macOS'
@@ -32,7 +32,7 @@ jobs:
       - run: cargo xtask dist cli
       - name: Check that the tag is the version
         run: test "$(target/dist/tsunagu --version)" = "tsunagu ${GITHUB_REF_NAME#v}"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: cli-${{ matrix.runner }}
           path: dist/release/*.tar.gz
@@ -42,11 +42,11 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           pattern: cli-*
           merge-multiple: true
@@ -62,7 +62,7 @@ jobs:
           cargo build --locked --package tsunagu-lab
           npm ci --prefix tests
           TSUNAGU_CHROMIUM=/usr/bin/google-chrome node tests/run.mjs --dist
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: dist/release
@@ -73,7 +73,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: release
       - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes ./*
