@@ -5,6 +5,7 @@ use serde::Deserialize;
 use std::sync::{LazyLock, Once};
 use tsunagu_figures::figure::{Figure, FigureEvent, FigureView, FigureViewProps};
 use tsunagu_i18n::Lang;
+use tsunagu_ui::clipboard::Addressing;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::{AppHandle, Renderer, prelude::*};
@@ -47,6 +48,9 @@ struct Attributes {
     state: String,
     /// Whether to show the undo, redo and permalink controls.
     full: bool,
+    /// See [`FigureViewProps::copy`].
+    #[serde(default)]
+    copy: String,
 }
 
 #[wasm_bindgen]
@@ -71,16 +75,22 @@ impl Mount {
     }
 
     /// Renders a figure, or updates the attributes of the current one. `on_event` is called with
-    /// each [`FigureEvent`].
+    /// each [`FigureEvent`], and `fragment_of` is as for [`Addressing::with`].
     ///
     /// # Errors
     /// Returns an error if an attribute is missing or has the wrong type.
-    pub fn show(&mut self, attributes: JsValue, on_event: Function) -> Result<(), JsError> {
+    pub fn show(
+        &mut self,
+        attributes: JsValue,
+        on_event: Function,
+        fragment_of: Option<Function>,
+    ) -> Result<(), JsError> {
         let Attributes {
             figure,
             lang,
             state,
             full,
+            copy,
         } = serde_wasm_bindgen::from_value(attributes)?;
         let on_event = Callback::from(move |event: FigureEvent| {
             if let Ok(event) = serde_wasm_bindgen::to_value(&event) {
@@ -95,12 +105,13 @@ impl Mount {
             state: state.into(),
             lang,
             full,
+            copy: copy.into(),
             on_event,
             on_show: Callback::noop(),
             on_link: Callback::noop(),
         };
         self.app.update(RootProps {
-            figure: Some(figure),
+            figure: Some((figure, Addressing::with(fragment_of))),
         });
         Ok(())
     }
@@ -114,16 +125,16 @@ impl Mount {
 #[derive(Clone, Default, PartialEq, Properties)]
 struct RootProps {
     #[prop_or_default]
-    figure: Option<FigureViewProps>,
+    figure: Option<(FigureViewProps, Addressing)>,
 }
 
 #[component]
 fn Root(props: &RootProps) -> Html {
-    props
-        .figure
-        .clone()
-        .map(|figure| html! { <FigureView ..figure /> })
-        .unwrap_or_default()
+    html! {
+        if let Some((figure, context)) = props.figure.clone() {
+            <ContextProvider<Addressing> {context}><FigureView ..figure /></ContextProvider<Addressing>>
+        }
+    }
 }
 
 #[cfg(all(test, target_arch = "wasm32"))]

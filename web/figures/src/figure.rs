@@ -126,9 +126,9 @@ pub struct FigureProps {
     /// Whether to show the undo, redo and permalink controls that the figure has.
     #[prop_or(true)]
     pub full: bool,
-    /// Whether the reader's discoveries survive a reload.
+    /// The name under which the reader's discoveries are kept, if they survive a reload.
     #[prop_or_default]
-    pub saves_progress: bool,
+    pub progress_name: Option<AttrValue>,
     /// Called with each [`FigureEvent`] that the figure reports.
     #[prop_or_default]
     pub on_event: Callback<FigureEvent>,
@@ -205,6 +205,9 @@ pub struct FigureViewProps {
     /// Whether to show the undo, redo and permalink controls. See [`FigureProps::full`].
     #[prop_or(true)]
     pub full: bool,
+    /// Tells this copy of the figure from the others on its origin, which have their own hints.
+    #[prop_or_default]
+    pub copy: AttrValue,
     /// Called with each [`FigureEvent`] that the figure reports.
     #[prop_or_default]
     pub on_event: Callback<FigureEvent>,
@@ -226,6 +229,7 @@ pub fn FigureView(props: &FigureViewProps) -> Html {
         state,
         lang,
         full,
+        copy,
         on_event,
         on_show,
         on_link,
@@ -249,7 +253,7 @@ pub fn FigureView(props: &FigureViewProps) -> Html {
         state: resolved.body.clone(),
         moment: resolved.moment,
         full,
-        saves_progress: true,
+        progress_name: Some(format!("{}{copy}", resolved.figure.slug).into()),
         on_event,
         on_show,
         on_link,

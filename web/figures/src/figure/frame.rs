@@ -52,14 +52,10 @@ impl<S> PartialEq for FrameProps<S> {
 #[component]
 fn Frame<S: State>(props: &FrameProps<S>) -> Html {
     let FrameProps { slug, title, .. } = *props;
-    let FigureProps {
-        lang,
-        full,
-        saves_progress,
-        ..
-    } = props.host;
+    let FigureProps { lang, full, .. } = props.host;
+    let progress_name = props.host.progress_name.clone();
     let demo = use_reducer(|| {
-        let found = saves_progress.then(|| progress::load(slug)).flatten();
+        let found = progress_name.as_deref().and_then(progress::load);
         Demo::new(
             props.opening.emit(()),
             &props.host.state,
@@ -68,8 +64,8 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         .paused_at(props.host.moment)
     });
     use_change(demo.found, move |&found| {
-        if saves_progress {
-            progress::save(slug, found);
+        if let Some(name) = progress_name {
+            progress::save(&name, found);
         }
     });
     let tools = if full && !demo.state.is_small() {

@@ -5,22 +5,22 @@
 use web_sys::Storage;
 
 /// Returns `sessionStorage`, and the key under which it holds the discoveries of a figure.
-fn slot(slug: &str) -> Option<(Storage, String)> {
+fn slot(name: &str) -> Option<(Storage, String)> {
     // Figures are also rendered at build time.
     let window = cfg!(target_arch = "wasm32").then(gloo::utils::window)?;
     Some((
         window.session_storage().ok()??,
-        format!("tsunagu.found.{slug}"),
+        format!("tsunagu.found.{name}"),
     ))
 }
 
-pub(super) fn load(slug: &str) -> Option<u32> {
-    let (storage, key) = slot(slug)?;
+pub(super) fn load(name: &str) -> Option<u32> {
+    let (storage, key) = slot(name)?;
     storage.get_item(&key).ok()??.parse().ok()
 }
 
-pub(super) fn save(slug: &str, found: u32) {
-    if let Some((storage, key)) = slot(slug) {
+pub(super) fn save(name: &str, found: u32) {
+    if let Some((storage, key)) = slot(name) {
         let _ = storage.set_item(&key, &found.to_string());
     }
 }

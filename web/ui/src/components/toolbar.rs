@@ -72,14 +72,13 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         onreset,
         onlink,
     } = props.clone();
-    let copied = use_state(|| None);
+    let (copied, link_to) = (use_state(|| None), clipboard::use_link_to());
     let oncopy = {
         let (copied, code) = (copied.clone(), code.clone());
         Callback::from(move |()| {
             let code = hold.as_ref().map_or(code.clone(), |hold| hold.emit(()));
-            let copied = copied.clone();
+            let (copied, url) = (copied.clone(), link_to.emit(code.to_string()));
             spawn_local(async move {
-                let url = clipboard::link_to(&code);
                 let is_copied = clipboard::write(&url).await;
                 copied.set(Some(if is_copied {
                     CopyResult::Done(code)
