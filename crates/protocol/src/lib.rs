@@ -11,6 +11,7 @@
 
 pub mod challenge_file;
 mod hash;
+mod intro;
 pub mod packing;
 mod permalink;
 pub mod picture;
@@ -18,6 +19,7 @@ mod steps;
 mod view;
 
 pub use hash::{DIGEST_LENGTH, short_hash};
+pub use intro::intro_requests;
 pub use permalink::{EXAMPLE, INTRO, Permalink, page_file};
 pub use steps::Steps;
 pub use view::{

@@ -19,8 +19,9 @@ pub use open::prerender;
 pub use view::course;
 
 use std::rc::Rc;
+use tsunagu_i18n::Lang;
 use tsunagu_playground::{Challenge, Terminal, Workspace};
-use tsunagu_protocol::{Completions, Reply, Request};
+use tsunagu_protocol::{Completions, Reply, Request, intro_requests};
 use view::clip;
 
 /// The length of an error or a list that the page shows, in characters.
@@ -101,6 +102,13 @@ impl Engine {
             }
         })
     }
+}
+
+/// Returns the replies to [`intro_requests`], which the page shows while the engine downloads.
+#[must_use]
+pub fn intro_replies(lang: Lang) -> Vec<Reply> {
+    let mut engine = Engine::default();
+    Vec::from(intro_requests(lang.tag()).map(|request| engine.respond(request, drop)))
 }
 
 /// Returns the reply with the first line of a file's error, if it has one.

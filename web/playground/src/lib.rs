@@ -3,8 +3,8 @@
 //! Every action goes through the reducer in `state`, which saves the work in `storage` and returns
 //! other effects. `store` carries them out, and `workbench` renders the state.
 //!
-//! On the site, the prerendered first screen stays until this module and the engine, which download
-//! together, have both arrived. Input to that screen is recorded, and is replayed on whatever then
+//! On the site, the prerendered first screen stays until the challenge has opened. For that, any but
+//! the introduction needs the engine, which downloads after this module. Input to that screen is recorded, and is replayed on whatever then
 //! opens. Since that may be saved work or a link, the prerendered screen has no controls that
 //! rewind.
 
@@ -33,11 +33,15 @@ mod work;
 mod workbench;
 mod worker;
 
+pub use state::IntroReplies;
+pub use target::start_of;
+
 use js_sys::Function;
 use state::{Action, Playback, State};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::{Task, Update, View};
+use tsunagu_ui::clipboard::Addressing;
 use tsunagu_ui::components::Prerendered;
 use web_sys::{Element, HtmlTextAreaElement};
 use workbench::Workbench;
@@ -83,6 +87,12 @@ pub struct PlaygroundProps {
     /// when prerendering.
     #[prop_or_default]
     pub start_engine: Option<Function>,
+    /// What answers the introduction while the engine downloads.
+    #[prop_or_default]
+    pub intro_replies: IntroReplies,
+    /// See [`Addressing::with`].
+    #[prop_or_default]
+    pub fragment_of: Option<Function>,
     /// Whether the playground fills a page of the site, whose URL fragment selects the challenge.
     #[prop_or_default]
     pub is_page: bool,
@@ -109,7 +119,9 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
     host::use_address(&pane.state);
     host::use_events(&pane.state);
     steps::use_playback(&pane);
-    html! { <Workbench ..pane /> }
+    let addressing = use_memo(props.fragment_of.clone(), |it| Addressing::with(it.clone()));
+    let context = Addressing::clone(&addressing);
+    html! { <ContextProvider<Addressing> {context}><Workbench ..pane /></ContextProvider<Addressing>> }
 }
 
 /// Renders a button that ignores the second click of a double click, which was meant for the button

@@ -1,9 +1,10 @@
 //! The playground as a JavaScript module, for `start.js` and for the custom element. It has the
 //! same interface as the bundles of `tsunagu-embed`.
 
+use gloo::worker::{Codec, Postcard};
 use js_sys::{Function, JSON, Reflect};
 use tsunagu_i18n::Lang;
-use tsunagu_playground_page::{Playground, PlaygroundProps};
+use tsunagu_playground_page::{IntroReplies, Playground, PlaygroundProps};
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::{AppHandle, Callback, Renderer};
@@ -27,9 +28,15 @@ impl Mount {
     }
 
     /// Renders the playground, or restarts it with other [`PlaygroundProps`].
-    pub fn show(&mut self, attributes: &JsValue, on_event: Function) {
+    pub fn show(
+        &mut self,
+        attributes: &JsValue,
+        on_event: Function,
+        fragment_of: Option<Function>,
+    ) {
         let get = |name: &str| Reflect::get(attributes, &name.into()).unwrap_or_default();
         let text = |name| get(name).as_string().unwrap_or_default();
+        let intro_replies = Some(get("introReplies")).filter(|it| !it.is_undefined());
         let props = PlaygroundProps {
             lang: Lang::from_tag(&text("lang")),
             challenge: text("challenge").into(),
@@ -38,6 +45,8 @@ impl Mount {
             diagnose: get("diagnose").dyn_into().ok(),
             load_editor: get("loadEditor").dyn_into().ok(),
             start_engine: get("startEngine").dyn_into().ok(),
+            intro_replies: IntroReplies(intro_replies.map(Postcard::decode).unwrap_or_default()),
+            fragment_of,
             is_page: get("isPage") == true,
             on_event: Callback::from(move |event: String| {
                 // The browser already reports exceptions thrown by a listener.
@@ -58,6 +67,13 @@ impl Mount {
             app.destroy();
         }
     }
+}
+
+/// Returns the name that the links of a playground with this `challenge` attribute have for it.
+#[wasm_bindgen(js_name = startOf)]
+#[must_use]
+pub fn start_of(challenge: &str) -> String {
+    tsunagu_playground_page::start_of(challenge)
 }
 
 fn main() {

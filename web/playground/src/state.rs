@@ -8,6 +8,7 @@
 
 mod announcement;
 mod editing;
+mod intro;
 mod opening;
 mod playback;
 mod queue;
@@ -16,6 +17,7 @@ mod signals;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+pub use intro::IntroReplies;
 pub(crate) use playback::{Playback, Position};
 pub(crate) use queue::Engine;
 pub(crate) use signals::Signal;
@@ -130,6 +132,8 @@ pub(crate) struct State {
     pub(crate) has_other_records: bool,
     /// Whether the last replay only follows another tab or embed.
     is_following: bool,
+    /// How many requests of this session the [`IntroReplies`] have answered, instead of the engine.
+    intro_position: usize,
 }
 
 #[derive(Clone)]
@@ -280,6 +284,7 @@ impl State {
             is_saved: true,
             has_other_records: false,
             is_following: false,
+            intro_position: 0,
         }
     }
 
@@ -292,6 +297,7 @@ impl State {
             effects,
         };
         self.apply(action, &mut context);
+        self.answer_intro(&mut context);
         self.is_saved = storage.flush();
         context.effects.extend(self.queue.advance());
         context.effects
@@ -505,6 +511,13 @@ impl State {
         } else {
             PATIENCE
         }
+    }
+
+    /// Returns whether the reader cannot begin until the engine has been downloaded.
+    pub(crate) fn awaits_download(&self) -> bool {
+        let is_prerendered = self.queue.engine == Engine::Absent;
+        !self.is_intro()
+            && (is_prerendered || self.queue.engine == Engine::Loading && !self.is_open)
     }
 
     /// Returns whether the reader can open other challenges.

@@ -44,11 +44,9 @@ impl Target {
             state
         });
         let link = Permalink::parse(code);
-        let is_embedded = challenge.contains([':', '\n']);
         let name = match challenge {
             "" => link.start.into(),
-            _ if is_embedded => hash(challenge),
-            _ => challenge.into(),
+            _ => start_of(challenge),
         };
         // A link with another start belongs to another playground on the same page. A preview
         // exists only in this browser.
@@ -70,7 +68,7 @@ impl Target {
             key: key.into(),
             number,
             code: code.into(),
-            is_embedded,
+            is_embedded: is_file(challenge),
             steps: link.steps.into(),
             digest: link.digest.into(),
         }
@@ -88,6 +86,20 @@ impl Target {
 
     pub(crate) fn is_own(&self) -> bool {
         *self.key == own_key(&self.name)
+    }
+}
+
+/// Returns whether the `challenge` property is the text of a file, rather than a name.
+fn is_file(challenge: &str) -> bool {
+    challenge.contains([':', '\n'])
+}
+
+/// Returns the [`Permalink::start`] in the links of a playground with this `challenge` property.
+#[must_use]
+pub fn start_of(challenge: &str) -> String {
+    match is_file(challenge) {
+        true => hash(challenge),
+        false => challenge.into(),
     }
 }
 

@@ -28,6 +28,7 @@ tsunagu_i18n::texts! {
         Full: "このセッションは上限に達した。元に戻すか、リセットしよう。", "This session has reached its limit. Undo or reset to go on.";
         Running: "実行中…", "Running…";
         Stop: "中断 (Ctrl-C)", "Stop (Ctrl-C)";
+        Downloading: "シミュレーターを読み込み中…", "Loading the simulator…";
         NotLoaded: "シミュレーターを読み込めなかった。", "The simulator could not be loaded.";
         Interrupted: "Ctrl-C で中断した。", "Stopped with Ctrl-C.";
         TimedOut:

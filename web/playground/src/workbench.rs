@@ -55,8 +55,19 @@ pub(crate) fn Workbench(pane: &PaneProps) -> Html {
             >
                 <div class="notices" role="alert">{ notices(pane) }</div>
                 { body }
+                if state.awaits_download() { { download_progress(state.props.lang) } }
                 <Announcer text={state.announcement()} />
             </div>
+        </div>
+    }
+}
+
+/// Renders the progress of the engine's download. `engine.js` sets the value of the bar.
+fn download_progress(lang: Lang) -> Html {
+    let label = Text::Downloading.text(lang);
+    html! {
+        <div class="engine-download">
+            <span aria-hidden="true">{ label }</span><progress aria-label={label} />
         </div>
     }
 }
@@ -242,6 +253,7 @@ fn use_expansion(root: &NodeRef) -> UseStateHandle<bool> {
     use_effect_with(*is_expanded, move |&is_expanded| {
         let root = root.cast::<HtmlElement>().filter(|_| is_expanded);
         let listeners = root.map(|root| {
+            // Safari 16 has no popovers. There, the style sheet alone makes it fill the window.
             let _ = root.show_popover();
             // The host's controls are covered, so the embed makes way when Tab reaches one. If that
             // is in a frame, the window only loses the focus.

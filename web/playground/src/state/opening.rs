@@ -71,9 +71,20 @@ impl State {
         self.request_opening();
     }
 
-    /// Asks the engine to start the challenge and replay the saved inputs, or else those in the
-    /// link.
+    /// Asks the engine for the [`State::opening`].
     pub(super) fn request_opening(&mut self) {
+        // Until the engine answers, an edit must not start from an older text than the saved one.
+        for (name, draft) in self.work.drafts.iter().filter(|it| it.1.until.is_none()) {
+            if let Some(text) = self.files.get_mut(name) {
+                *text = draft.text.clone();
+            }
+        }
+        self.playback = Playback::default();
+        self.queue.push(Request::Open(self.opening()));
+    }
+
+    /// Returns what starts the challenge and replays the saved inputs, or else those in the link.
+    pub(super) fn opening(&self) -> Opening {
         let start = if self.target.is_embedded {
             Start::Embedded(self.props.challenge.as_str().into())
         } else if self.is_preview() {
@@ -89,21 +100,14 @@ impl State {
             true => &self.target.digest,
             false => &self.work.digest,
         };
-        // Until the engine answers, an edit must not start from an older text than the saved one.
-        for (name, draft) in self.work.drafts.iter().filter(|it| it.1.until.is_none()) {
-            if let Some(text) = self.files.get_mut(name) {
-                *text = draft.text.clone();
-            }
-        }
-        self.playback = Playback::default();
-        self.queue.push(Request::Open(Opening {
+        Opening {
             lang: self.props.lang.tag().into(),
             start,
             steps: steps.clone(),
             digest: digest.clone(),
             drafts: self.work.drafts.clone(),
             stop_at: self.work.stop_at,
-        }));
+        }
     }
 
     pub(super) fn choose(&mut self, link: Rc<str>, cx: &mut Context<'_>) {

@@ -13,7 +13,7 @@ pub(super) const TIMEOUT: u32 = 30_000;
 /// What the engine is doing.
 #[derive(Clone, Copy, Default, PartialEq)]
 pub(crate) enum Engine {
-    /// There is no worker. The next request starts one.
+    /// There is no worker. The next action starts one.
     #[default]
     Absent,
     Loading,
@@ -60,24 +60,26 @@ impl Queue {
         self.requests.push_back(request);
     }
 
-    /// Returns the effect that the first request needs next: starting the engine, or sending the
-    /// request. Returns `None` if the queue is empty, or the engine is loading, busy or has failed.
+    /// Returns the next effect: starting the engine, or sending it the first request. The engine
+    /// also starts while the queue is empty, so that it downloads during the introduction.
     pub(super) fn advance(&mut self) -> Option<Effect> {
-        let request = self.requests.front()?;
         let (engine, effect) = match self.engine {
             Engine::Absent => (Engine::Loading, Effect::StartEngine),
-            Engine::Idle => (Engine::Busy, Effect::Send(request.clone())),
+            Engine::Idle => (Engine::Busy, Effect::Send(self.requests.front()?.clone())),
             Engine::Loading | Engine::Busy | Engine::Failed => return None,
         };
         self.engine = engine;
         Some(effect)
     }
 
-    /// Removes the request that the engine has answered.
+    /// Removes the first request, which has been answered.
     pub(super) fn pop(&mut self) -> Option<Request> {
         *self = Queue {
             requests: std::mem::take(&mut self.requests),
-            engine: Engine::Idle,
+            engine: match self.engine {
+                Engine::Busy => Engine::Idle,
+                engine => engine,
+            },
             ..Queue::default()
         };
         self.requests.pop_front()

@@ -85,7 +85,7 @@ impl State {
         cx.effects.push(Effect::StopEngine);
     }
 
-    fn reply(&mut self, reply: Reply, cx: &mut Context<'_>) {
+    pub(super) fn reply(&mut self, reply: Reply, cx: &mut Context<'_>) {
         let is_final = !matches!(reply, Reply::Stage(_));
         let request = is_final.then(|| self.queue.pop()).flatten();
         let input = match &request {

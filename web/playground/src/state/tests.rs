@@ -1,5 +1,6 @@
 //! The reducer, with the real engine and a stand-in for the browser.
 
+mod intro;
 mod saving;
 mod stored;
 
