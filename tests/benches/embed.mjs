@@ -20,7 +20,7 @@ const BUDGETS = {
 };
 
 mounts.unshift({ at: '/book/', from: build('vitepress') });
-const site = await serve(mounts, { isolated: true, brotli: true });
+const site = await serve(mounts, { isolated: true, gzip: true });
 const browser = await launch();
 const subjects = [
   { url: '/book/parts/bench-tsunagu', selector: 'tsunagu-demo', event: 'tsunagu:ready' },

@@ -1,10 +1,11 @@
 // Times the first answer on a slow connection. Then times commands on 50 pods with a PVC each, and
 // an hour with ten pods that keep writing, from Enter until the page has been laid out again.
 // Finally finds the longest task on the page's thread for each hostile input.
+import { readFileSync } from 'node:fs';
 import { pages } from '../browser/hostile.mjs';
 import { click, laptop as stillLaptop, settled } from '../browser/playground.mjs';
 import { serve } from '../browser/server.mjs';
-import { launch, mounts, ready, useSlow4G } from '../browser/setup.mjs';
+import { launch, mounts, ready, repoPath, useSlow4G } from '../browser/setup.mjs';
 import { median, record } from './budget.mjs';
 
 /** The tasks that play a change count too. */
@@ -12,6 +13,7 @@ const laptop = { ...stillLaptop, reducedMotion: 'no-preference' };
 const READ_BUDGET = { target: 50, limit: 100, unit: 'ms' };
 const CHANGE_BUDGET = { target: 50, limit: 300, unit: 'ms' };
 const LONGEST_TASK_BUDGET = { target: 50, limit: 800, unit: 'ms' };
+const FIRST_ANSWER_BUDGET = { target: 3000, limit: 4500, unit: 'ms' };
 const RUNS = 15;
 const THROTTLED_STARTS = 5;
 const READS = [
@@ -53,35 +55,47 @@ async function reportTasks(page, name) {
 }
 
 /**
- * Opens the playground on slow 4G with an empty cache, and clicks its first button as soon as that
- * takes a click. Returns the milliseconds from the navigation until then, and until the answer.
+ * Opens a page on slow 4G with an empty cache, and clicks `button` as soon as that takes a click.
+ * Returns the milliseconds from the navigation until `answer` matches an element.
  */
-async function measureFirstAnswer(site) {
+async function measureFirstAnswer(url, button, answer) {
   const page = await browser.newPage(laptop);
   page.setDefaultTimeout(120_000);
   await useSlow4G(page);
-  await page.goto(`${site.url}/page/en/playground/`, { waitUntil: 'commit' });
-  await page.getByRole('button', { name: 'Delete the pod' }).click();
-  const clicked = await page.evaluate(() => performance.now());
-  const isAnswered = () => document.querySelector('.steps li') && performance.now();
-  const answered = await (await page.waitForFunction(isAnswered)).jsonValue();
+  await page.goto(url, { waitUntil: 'commit' });
+  await page.locator(button).click();
+  const isAnswered = answer =>
+    (document.querySelector('tsunagu-demo')?.shadowRoot ?? document).querySelector(answer) &&
+    performance.now();
+  const answered = await (await page.waitForFunction(isAnswered, answer)).jsonValue();
   await page.close();
-  return { clicked, answered };
+  return answered;
 }
 
 async function reportFirstAnswer() {
-  const site = await serve(mounts, { brotli: true });
-  await measureFirstAnswer(site); // makes the server compress the files
-  const starts = [];
-  for (let round = 0; round < THROTTLED_STARTS; round++)
-    starts.push(await measureFirstAnswer(site));
-  for (const [key, name] of [
-    ['clicked', 'the first click that counts'],
-    ['answered', 'the first answer'],
+  const site = await serve(mounts, { gzip: true });
+  const measure = async (path, ...selectors) => {
+    const times = [];
+    // The first round makes the server compress the files.
+    for (let round = 0; round <= THROTTLED_STARTS; round++)
+      times.push(await measureFirstAnswer(site.url + path, ...selectors));
+    return median(times.slice(1));
+  };
+  const snippet = readFileSync(repoPath('dist/embed/snippets/playground.en.html'));
+  mounts.unshift({ at: '/embedded', from: { 'index.html': `<!doctype html>${snippet}` } });
+  for (const [name, path] of [
+    ['site', '/page/en/playground/'],
+    ['embed', '/embedded'],
   ]) {
-    const time = median(starts.map(start => start[key]));
-    console.log(`from navigation to ${name}, on slow 4G: ${time.toFixed(0)} ms`);
+    const time = await measure(path, '.headline .button', '.steps li');
+    record(`the introduction's first answer on slow 4G, ${name}`, time, FIRST_ANSWER_BUDGET);
   }
+  const time = await measure(
+    '/page/en/playground/first-volume.html',
+    '.step .command',
+    '[data-status]',
+  );
+  record("a challenge's first answer on slow 4G", time, { ...FIRST_ANSWER_BUDGET, limit: 22_000 });
   await site.close();
 }
 

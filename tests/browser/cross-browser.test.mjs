@@ -16,7 +16,7 @@ import {
   phone,
   url as playground,
 } from './playground.mjs';
-import { demo, host, mounts } from './setup.mjs';
+import { assetsOf, demo, host, mounts } from './setup.mjs';
 import { Key, test } from './webdriver.mjs';
 
 const LAST_OUTPUT = `${SETTLED} .entries > :last-child > pre`;
@@ -240,7 +240,7 @@ async function whileMissing(path, steps) {
 
 for (const file of ['playground.js', 'engine-worker_bg.wasm'])
   test(`a click is kept while ${file} fails to load, and is tried again`, async tab => {
-    await whileMissing(`/page/${file}`, async () => {
+    await whileMissing(`/page/${assetsOf('page')}/${file}`, async () => {
       await tab.open(playground);
       await tab.waitFor('.load-failed:not([hidden])');
       await tab.click('.headline .button');
@@ -250,7 +250,7 @@ for (const file of ['playground.js', 'engine-worker_bg.wasm'])
   });
 
 test('an embedded figure shows its markup although its WebAssembly fails to load', async tab => {
-  await whileMissing('/tsunagu/chapter_bg.wasm', async () => {
+  await whileMissing(`/tsunagu/${assetsOf('embed')}/chapter_bg.wasm`, async () => {
     await tab.open(host('figure.html', demo()));
     await tab.waitFor('.prerendered [data-figure="volumes"]');
     await tab.waitFor('.notice button');

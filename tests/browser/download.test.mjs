@@ -3,10 +3,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { brotliCompressSync } from 'node:zlib';
-import { figures } from '../../dist/embed/figures.js';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { buildChapter } from '../hosts/build.mjs';
-import { isFullRun, mounts, ready, repoPath, site, test } from './harness.mjs';
+import { embedAsset, isFullRun, mounts, ready, site, test } from './harness.mjs';
+
+const { figures } = await import(embedAsset('figures.js'));
 
 /** The budgets in bytes of brotli, as in docs/budgets.md. */
 const BUDGETS = { volumes: 200_000, otherFigure: 350_000, engine: 1_900_000 };
@@ -33,25 +34,28 @@ async function requestedFiles(page, figure) {
   return [...paths].map(path => join(directory, path.replace('/chapter/', '')));
 }
 
-const compressedSize = files =>
-  files.reduce((sum, file) => sum + brotliCompressSync(readFileSync(file)).length, 0);
-
-let sizeWithoutFigure;
+let filesWithoutFigure;
 
 /** Returns the bytes that a figure adds to the chapter, and those of the playground's engine. */
 async function addedBytes(page, figure) {
-  sizeWithoutFigure ??= compressedSize(await requestedFiles(page));
+  // The next build overwrites the files.
+  filesWithoutFigure ??= (await requestedFiles(page)).map(file => readFileSync(file));
   const files = await requestedFiles(page, figure);
   const named = prefix => files.filter(file => basename(file).startsWith(prefix));
   // The playground loads its editor on demand, and its engine has a budget of its own.
   const [editor, engine] = [named('editor'), named('engine')];
   const others = files.filter(file => !editor.includes(file) && !engine.includes(file));
-  return { added: compressedSize(others) - sizeWithoutFigure, engine: compressedSize(engine) };
+  const sizesWith = compress => {
+    const size = contents => contents.reduce((sum, bytes) => sum + compress(bytes).length, 0);
+    const sizeOf = files => size(files.map(file => readFileSync(file)));
+    return { added: sizeOf(others) - size(filesWithoutFigure), engine: sizeOf(engine) };
+  };
+  return { ...sizesWith(brotliCompressSync), gzip: sizesWith(gzipSync) };
 }
 
 /** Returns the figure with the most markup in each bundle. The bundle's other figures add less. */
 function largestFigures() {
-  const size = name => readFileSync(repoPath(`dist/embed/prerendered/${name}.js`)).length;
+  const size = name => readFileSync(embedAsset(`prerendered/${name}.js`)).length;
   const ascending = [...figures.keys()].sort((a, b) => size(a) - size(b));
   return new Map(ascending.map(name => [figures.get(name).bundle, name])).values();
 }
@@ -67,8 +71,9 @@ test('a chapter loads the markup of only its own figure, in one script', {}, asy
 
 for (const figure of isFullRun ? new Set(['volumes', ...largestFigures()]) : [])
   test(`${figure} keeps its download budget`, {}, async ({ page, t }) => {
-    const { added, engine } = await addedBytes(page, figure);
+    const { added, engine, gzip } = await addedBytes(page, figure);
     t.diagnostic(`${figure} adds ${added} bytes, and ${engine} for an engine`);
+    t.diagnostic(`with gzip, it adds ${gzip.added} bytes, and ${gzip.engine} for an engine`);
     assert.ok(added <= (BUDGETS[figure] ?? BUDGETS.otherFigure), `${added} bytes`);
     assert.ok(engine <= BUDGETS.engine, `the engine has ${engine} bytes`);
   });

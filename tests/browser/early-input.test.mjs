@@ -2,9 +2,10 @@
 // Each test holds back a response. `playground-loading.test.mjs` does the same for the playground.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { figures as embeddedFigures } from '../../dist/embed/figures.js';
 import { lessons, press } from './figures.mjs';
 import {
+  assetsOf,
+  embedAsset,
   delayRequests,
   demo,
   failingOnce,
@@ -19,6 +20,8 @@ import {
   tryAgain,
   volumesFigure,
 } from './harness.mjs';
+
+const { figures: embeddedFigures } = await import(embedAsset('figures.js'));
 
 const WASM = /\.wasm/;
 const read = path => readFileSync(repoPath(path), 'utf8');
@@ -199,7 +202,8 @@ test('late markup does not replace that of a figure chosen meanwhile', {}, async
   await page.locator('tsunagu-demo').evaluate(element => element.setAttribute('lesson', 'quorum'));
   await page.locator('.prerendered [data-figure="quorum"]').waitFor();
   releaseMarkup();
-  await page.evaluate(() => import('/tsunagu/prerendered/volumes.js').then(() => {}));
+  const markup = `/tsunagu/${assetsOf('embed')}/prerendered/volumes.js`;
+  await page.evaluate(url => import(url).then(() => {}), markup);
   assert.equal(await page.locator('[data-figure]').getAttribute('data-figure'), 'quorum');
   release();
   await ready(page);

@@ -1,8 +1,18 @@
 // The custom element in a host page: attributes, events, DOM moves, keyboard input and cleanup.
 import assert from 'node:assert/strict';
-import { figures } from '../../dist/embed/figures.js';
 import { maxHeights } from './figures.mjs';
-import { demo, host, openSlowly, ready, test, volumesFigure } from './harness.mjs';
+import {
+  assetsOf,
+  demo,
+  embedAsset,
+  host,
+  openSlowly,
+  ready,
+  test,
+  volumesFigure,
+} from './harness.mjs';
+
+const { figures } = await import(embedAsset('figures.js'));
 
 const oneElement = { url: '/one.html' };
 const twoElements = { url: '/two.html' };
@@ -303,8 +313,8 @@ test(
       const { metrics } = await client.send('Performance.getMetrics');
       const metricValue = name => metrics.find(metric => metric.name === name).value;
       const memory = await page.evaluate(
-        async () =>
-          (await (await import('/tsunagu/chapter.js')).default()).memory.buffer.byteLength,
+        async url => (await (await import(url)).default()).memory.buffer.byteLength,
+        `/tsunagu/${assetsOf('embed')}/chapter.js`,
       );
       return { listeners: metricValue('JSEventListeners'), nodes: metricValue('Nodes'), memory };
     };

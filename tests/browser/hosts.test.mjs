@@ -84,7 +84,7 @@ for (const [width, entries] of distribute(Object.entries(hosts), [1280, 360]))
       { viewport: { width, height: 900 }, setup: recordLayoutShifts },
       async ({ page }) => {
         // A busy browser paints the host before it is complete, so start counting after that.
-        const release = await delayRequests(page, /\/tsunagu(\.[\w-]+)?\.js$/);
+        const release = await delayRequests(page, /\/tsunagu(\.[\w-]+)?\.js(\?|$)/);
         await page.goto(site().url + url, { waitUntil: 'commit' });
         await page.waitForFunction(isParsedAndStyled);
         await takeLayoutShifts(page);
@@ -273,7 +273,7 @@ for (const [name, url] of [
     `${name}: the playground is prerendered, has its editor, and expands`,
     playground.laptop,
     async ({ page }) => {
-      const release = await delayRequests(page, /\/tsunagu(\.[\w-]+)?\.js$/);
+      const release = await delayRequests(page, /\/tsunagu(\.[\w-]+)?\.js(\?|$)/);
       await page.goto(site().url + url, { waitUntil: 'commit' });
       await page.waitForFunction(isParsedAndStyled);
       const box = selector => page.locator(selector).boundingBox();

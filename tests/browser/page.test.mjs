@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { assertFitsViewport } from './accessibility.mjs';
 import { lessons, unfoldFigures } from './figures.mjs';
 import {
+  assetsOf,
   distribute,
   ready,
   site,
@@ -65,10 +66,10 @@ for (const [[lang, width], paths] of distribute(pathsWithFigures, [
         assert.deepEqual(await takeLayoutShifts(page), [], path);
         await assertFitsViewport(page, path);
         const requests = await page.evaluate(() =>
-          performance.getEntriesByType('resource').map(({ name }) => name.split('?')[0]),
+          performance.getEntriesByType('resource').map(({ name }) => name),
         );
         const [script, ...others] = requests.sort();
-        assert.ok(script.startsWith(`${site().url}/page/site-`), script);
+        assert.ok(script.startsWith(`${site().url}/page/${assetsOf('page')}/site-`), script);
         assert.equal(others[0], script.replace(/\.js$/, '_bg.wasm'));
         // The front page has a second module, for the figure `unreachable`.
         assert.equal(others.length, path ? 1 : 3);

@@ -1,20 +1,26 @@
 // The playground keeps the reader's input while its engine downloads, and if that fails.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import {
+  assetsOf,
   failingOnce,
   host,
   loadingLabel,
+  mounts,
   openSlowly,
   ready,
+  repoPath,
   site,
   test,
   tryAgain,
 } from './harness.mjs';
-import { laptop, lastOutput, link, outcome, phone, prompt, url } from './playground.mjs';
+import { laptop, lastOutput, link, outcome, phone, prompt, type, url } from './playground.mjs';
 
 const ENGINE = /engine-worker_bg/;
+const MODULE = /playground_bg/;
 const embedded = (name, attributes = '') =>
   host(name, `<tsunagu-demo lesson="playground" lang="en" ${attributes}></tsunagu-demo>`);
+const progressBar = page => page.getByRole('progressbar', { name: 'Loading the simulator' });
 const deletePod = page => page.getByRole('button', { name: 'Delete the pod' });
 
 for (const [name, intro, deadNode] of [
@@ -25,7 +31,7 @@ for (const [name, intro, deadNode] of [
     `${name}: the first button keeps its tap, and further taps do not reach the next button`,
     phone,
     async ({ page }) => {
-      const release = await openSlowly(page, intro, ENGINE);
+      const release = await openSlowly(page, intro, MODULE);
       for (let tap = 0; tap < 3; tap++) await deletePod(page).tap();
       assert.equal(await page.locator('.queued').innerText(), 'Delete the pod');
       assert.equal(await loadingLabel(page.locator('.prerendered')), 'Loading…');
@@ -37,12 +43,56 @@ for (const [name, intro, deadNode] of [
     },
   );
 
-  test(`${name}: the engine does not wait for the page's module`, laptop, async ({ page }) => {
-    const requested = page.waitForRequest(ENGINE);
-    const release = await openSlowly(page, intro, /playground_bg/);
-    await requested;
+  test(
+    `${name}: the introduction needs no engine, and the first challenge waits for it`,
+    laptop,
+    async ({ page }) => {
+      const requested = page.waitForRequest(ENGINE);
+      const release = await openSlowly(page, intro, ENGINE);
+      await requested;
+      await deletePod(page).click();
+      await page.locator('.headline').getByText('Data was lost').waitFor();
+      assert.equal(await progressBar(page).count(), 0);
+      await page.locator('.headline').getByRole('button', { name: 'Undo' }).click();
+      await page
+        .locator('.headline')
+        .getByRole('button', { name: /challenge/ })
+        .click();
+      await progressBar(page).waitFor();
+      release();
+      await page.locator('.step .command').click();
+      await page.locator('[data-status="success"]').waitFor();
+      assert.equal(await progressBar(page).count(), 0);
+    },
+  );
+
+  test(
+    `${name}: the introduction works although the engine has failed to download`,
+    { ...laptop, url: intro, ...failingOnce(ENGINE) },
+    async ({ page }) => {
+      await deletePod(page).click();
+      await page.locator('.headline').getByText('Data was lost').waitFor();
+      await page.getByText('Skip to free play').click();
+      await tryAgain(page);
+      await ready(page);
+      assert.match(await type(page, 'kubectl get pods'), /db-0/);
+    },
+  );
+
+  test(`${name}: a bar shows how much of the engine has arrived`, laptop, async ({ page, t }) => {
+    const [build, root] = name === 'site' ? ['page', '/page'] : ['embed', '/tsunagu'];
+    const path = `${assetsOf(build)}/engine-worker_bg.wasm`;
+    const engine = readFileSync(repoPath(`dist/${build}/${path}`));
+    const { promise: until, resolve: release } = Promise.withResolvers();
+    const pause = { before: engine.subarray(engine.length / 2), until };
+    mounts.unshift({ at: `${root}/${path}`, from: { 'index.html': engine }, pause });
+    t.after(() => mounts.shift());
+    await page.goto(site().url + deadNode);
+    await page.locator('progress[value^="0.49"], progress[value="0.5"]').waitFor();
+    assert.ok(await page.locator('.task').getByText('node-a died ten minutes ago').isVisible());
     release();
     await ready(page);
+    assert.equal(await progressBar(page).count(), 0);
   });
 
   test(
@@ -101,6 +151,44 @@ for (const [name, intro, deadNode] of [
   );
 }
 
+for (const lang of ['ja', 'en'])
+  test(
+    `the engine answers the introduction as the generator did: ${lang}`,
+    laptop,
+    async ({ page }) => {
+      const script = `${site().url}/page/${assetsOf('page')}/playground.js`;
+      await page.route(script, async route => {
+        const response = await route.fetch();
+        const withoutReplies = `window.computed = introReplies.${lang}; delete introReplies.${lang};`;
+        await route.fulfill({ response, body: (await response.text()) + withoutReplies });
+      });
+      await page.addInitScript(() => {
+        window.replies = [];
+        window.Worker = class extends Worker {
+          constructor(url) {
+            super(url);
+            this.addEventListener(
+              'message',
+              ({ data }) => data.length && window.replies.push(data),
+            );
+          }
+        };
+      });
+      await page.goto(`${site().url}/page/${lang}/playground/`);
+      await ready(page);
+      for (const next of ['lost', 'ok']) {
+        await page.locator('.headline .button').click();
+        await page.locator(`[data-outcome="${next}"]`).waitFor();
+      }
+      const { computed, replies } = await page.evaluate(() => ({
+        computed: window.computed.toHex(),
+        replies: window.replies.map(reply => reply.toHex()),
+      }));
+      // Postcard encodes a list as its length and its items.
+      assert.equal(computed, `03${replies.join('')}`);
+    },
+  );
+
 test('a command of the task is kept, and runs once', laptop, async ({ page }) => {
   const release = await openSlowly(page, `${url}first-volume.html`, ENGINE);
   const command = page.locator('.step .command');
@@ -145,7 +233,7 @@ test(
 );
 
 test('a link to another challenge leaves the screen and its clicks', laptop, async ({ page }) => {
-  const release = await openSlowly(page, url, ENGINE);
+  const release = await openSlowly(page, url, MODULE);
   await deletePod(page).click();
   await page.getByText('Skip to free play').click();
   await deletePod(page).waitFor({ state: 'detached' });

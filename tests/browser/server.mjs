@@ -2,7 +2,7 @@
 import { createServer } from 'node:http';
 import { readFile } from 'node:fs/promises';
 import { extname, join, normalize } from 'node:path';
-import { brotliCompressSync } from 'node:zlib';
+import { gzipSync } from 'node:zlib';
 
 const contentTypes = {
   '.css': 'text/css; charset=utf-8',
@@ -24,10 +24,10 @@ const contentTypes = {
  * As on GitHub Pages, the response for a missing file is the mount's `404.html`, if it has one.
  *
  * `isolated` turns on cross-origin isolation, which improves the page's timer resolution from
- * 100 µs to 5 µs for the benchmarks. `brotli` compresses the responses. `initScript` is JavaScript
- * that each HTML page runs before its own scripts.
+ * 100 µs to 5 µs for the benchmarks. `gzip` compresses the responses, as GitHub Pages does.
+ * `initScript` is JavaScript that each HTML page runs before its own scripts.
  */
-export async function serve(mounts, { isolated = false, brotli = false, initScript } = {}) {
+export async function serve(mounts, { isolated = false, gzip = false, initScript } = {}) {
   const requests = [];
   const server = createServer(async (request, response) => {
     const path = decodeURIComponent(new URL(request.url, 'http://x').pathname);
@@ -46,12 +46,12 @@ export async function serve(mounts, { isolated = false, brotli = false, initScri
       return;
     }
     headers['content-type'] = contentTypes[extname(file.name)] ?? 'application/octet-stream';
-    if (brotli) headers['content-encoding'] = 'br';
+    if (gzip) headers['content-encoding'] = 'gzip';
     response.writeHead(requested ? 200 : 404, headers);
     let body = file.bytes;
     if (initScript && extname(file.name) === '.html')
       body = String(body).replace('<head>', () => `<head><script>${initScript}</script>`);
-    if (brotli) body = compress(path, body);
+    if (gzip) body = compress(path, body);
     if (mount.pause) {
       const offset = body.indexOf(mount.pause.before);
       response.write(body.slice(0, offset));
@@ -76,7 +76,7 @@ export async function serve(mounts, { isolated = false, brotli = false, initScri
 // Like a real host, compress each file only once.
 const compressedFiles = new Map();
 function compress(path, bytes) {
-  if (!compressedFiles.has(path)) compressedFiles.set(path, brotliCompressSync(bytes));
+  if (!compressedFiles.has(path)) compressedFiles.set(path, gzipSync(bytes));
   return compressedFiles.get(path);
 }
 

@@ -1,9 +1,16 @@
 // Shared setup for the browser tests and benchmarks: paths, Chromium and the served files.
+import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 
 export const repoPath = path => fileURLToPath(new URL(`../../${path}`, import.meta.url));
+
+/** Returns the name of the directory with a hash in `dist/page` or `dist/embed`. */
+export const assetsOf = build => globSync('assets-*', { cwd: repoPath(`dist/${build}`) })[0];
+
+/** Returns the path of a file in that directory of the embed. */
+export const embedAsset = name => repoPath(`dist/embed/${assetsOf('embed')}/${name}`);
 
 /** Returns the path of a binary or example that `cargo test` builds. */
 export const binaryPath = name =>

@@ -1,7 +1,7 @@
 // The npm tarball, installed into a new VitePress site on a machine without Rust.
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import nodeTest from 'node:test';
 import { mounts, ready, repoPath, test, volumesFigure } from '../browser/harness.mjs';
@@ -109,7 +109,7 @@ for (const [name, directory] of [
 }
 
 nodeTest('the types accept every figure, and reject mistakes', async () => {
-  const { figures } = await import(join(installed, 'figures.js'));
+  const { figures } = await import(globSync(`${installed}/assets-*/figures.js`)[0]);
   const names = Object.fromEntries([...figures.keys()].map(name => [name, true]));
   write(
     'usage.ts',

@@ -1,7 +1,5 @@
 // Shows one figure in an iframe (index.html?lesson=volumes&lang=ja) and reports its height to the
 // parent page.
-import './tsunagu.js';
-
 const demo = document.createElement('tsunagu-demo');
 for (const [name, value] of new URLSearchParams(location.search)) demo.setAttribute(name, value);
 document.body.style.margin = demo.style.margin = 0;

@@ -37,7 +37,7 @@ export interface TsunaguAttributes {
   /** The name of the figure to show. Defaults to `volumes`. */
   lesson?: FigureName;
   lang?: 'ja' | 'en';
-  /** Defaults to `auto`, which uses the host page's colors. */
+  /** Defaults to `auto`, which matches the host page. */
   theme?: 'auto' | 'light' | 'dark';
   /** A permalink code to start from, such as `v1.volumes.…`. */
   state?: string;

@@ -1,4 +1,5 @@
 // The <tsunagu-demo> custom element, which embeds a figure in any page. See docs/embedding.md.
+// The generator points each relative path in this file to the directory of the same build.
 import {
   recordInput,
   replaceFigure,
@@ -7,6 +8,17 @@ import {
   whenReleased,
 } from './early-input.js';
 import { figures, sharedStyle } from './figures.js';
+import {
+  challengeOf,
+  currentLink,
+  demos,
+  figureOf,
+  fragmentOf,
+  isToCustomChallenge,
+  nameOfCopy,
+} from './links.js';
+import { reloadIfRedeployed } from './redeploy.js';
+import { followBackground } from './scheme.js';
 
 /**
  * The WebAssembly modules and their CSS. The paths are literals so that bundlers can find them.
@@ -42,7 +54,7 @@ const bundles = {
   playground: {
     import: () => import('./playground.js'),
     importStyle: () => import('./styles/playground.js'),
-    downloadEngine: async () => (await import('./engine.js')).downloadEngine(engineUrls),
+    importEngine: () => import('./engine.js'),
     wasm: new URL('./playground_bg.wasm', import.meta.url),
     spareMounts: [],
   },
@@ -53,13 +65,9 @@ const engineUrls = [
   new URL('./engine-worker.js', import.meta.url),
   new URL('./engine-worker_bg.wasm', import.meta.url),
 ];
-const startEngine = async () => (await import('./engine.js')).startEngine(engineUrls);
 
-/** Returns the figure in a permalink, which starts with `v<version>.<figure>.`. */
-const figureOf = link => link.split('.')[1];
-
-/** Returns the element's challenge. Each `scenario` is a built-in challenge for free play. */
-const challengeOf = demo => demo.getAttribute('challenge') ?? demo.getAttribute('scenario');
+/** The `StartOf` of `links.js`, as far as it is known. */
+const startOf = challenge => bundles.playground.module?.startOf(challenge) ?? challenge;
 
 /** Downloads and instantiates a bundle once, and returns its exports. A failure can be retried. */
 async function load(bundle) {
@@ -67,7 +75,7 @@ async function load(bundle) {
   bundle.loading ??= Promise.all([bundle.import(), fetch(bundle.wasm)]).then(
     async ([module, response]) => {
       await module.default({ module_or_path: response });
-      return module;
+      return (bundle.module = module);
     },
   );
   try {
@@ -96,16 +104,12 @@ const viewportObserver = new IntersectionObserver(
   { rootMargin: '400px' },
 );
 
-/** Scrolls to the element that the permalink in the URL is for. Does nothing in an iframe. */
-function scrollToLinkedDemo() {
-  const [, figure, challenge] = location.hash.match(/^#v\d+\.([\w-]+)\.([\w-]*)/) ?? [];
-  const demos = [...document.querySelectorAll('tsunagu-demo:not([state])')].filter(
-    demo => (demo.getAttribute('lesson') ?? 'volumes') === figure,
-  );
-  const demo = demos.find(demo => challengeOf(demo) === challenge) ?? demos[0];
-  if (window === top) demo?.scrollIntoView();
+/** Scrolls to the element that the link in the URL is for. Does nothing in an iframe. */
+async function scrollToLinkedDemo() {
+  // If this download fails, the element reports that when it comes into view.
+  if (isToCustomChallenge(location.hash.slice(1))) await load(bundles.playground).catch(() => {});
+  if (window === top) currentLink(startOf).demo?.scrollIntoView();
 }
-addEventListener('hashchange', scrollToLinkedDemo);
 
 class TsunaguDemo extends HTMLElement {
   static observedAttributes = ['lesson', 'lang', 'state', 'controls', 'challenge', 'scenario'];
@@ -114,7 +118,8 @@ class TsunaguDemo extends HTMLElement {
   #root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
   #mount;
   #mountedBundle;
-  #link = ''; // the last permalink in the host page's URL
+  #connection; // aborted when the element is disconnected
+  #link; // the last permalink in the host page's URL that was for this element
   #shownState; // the permalink in the last step event
   #stopRecording; // set while the prerendered markup accepts input
 
@@ -129,14 +134,12 @@ class TsunaguDemo extends HTMLElement {
   }
 
   connectedCallback() {
-    if (this.#mount) return; // the element was only moved
-    this.#link = location.hash.slice(1);
-    addEventListener('hashchange', this.#onHashChange);
-    if (this.#root.querySelector('.prerendered')) this.#updateRecording();
-    else this.#reset();
-    viewportObserver.observe(this);
-    // Wait a frame for the host's router, and scroll only if the page is still at the top.
-    if (figureOf(this.#link)) requestAnimationFrame(() => scrollY === 0 && scrollToLinkedDemo());
+    this.#connection?.abort();
+    const { signal } = (this.#connection = new AbortController());
+    demos.add(this);
+    addEventListener('hashchange', () => this.#openLink(), { signal });
+    if (!this.#mount) this.#prepare(); // otherwise the element was only moved
+    followBackground(this, this.#root, signal);
   }
 
   disconnectedCallback() {
@@ -144,14 +147,29 @@ class TsunaguDemo extends HTMLElement {
     queueMicrotask(() => {
       if (this.isConnected) return;
       viewportObserver.unobserve(this);
-      removeEventListener('hashchange', this.#onHashChange);
+      demos.delete(this);
+      this.#connection.abort();
       this.#root.replaceChildren();
       this.#unmount();
     });
   }
 
+  /** Shows the prerendered markup, until the element approaches the viewport. */
+  #prepare() {
+    this.#link = undefined;
+    if (this.#root.querySelector('.prerendered')) this.#updateRecording();
+    else this.#reset();
+    viewportObserver.observe(this);
+    // Which element a link is for depends on the others, which may still be connecting.
+    queueMicrotask(() => this.#openLink());
+    // Wait a frame for the host's router, and scroll only if the page is still at the top.
+    if (figureOf(location.hash)) requestAnimationFrame(() => scrollY === 0 && scrollToLinkedDemo());
+  }
+
   attributeChangedCallback(name, oldValue, newValue) {
     if (oldValue === newValue) return;
+    // A link is for one figure and one challenge.
+    if (['lesson', 'challenge', 'scenario'].includes(name)) this.#link = undefined;
     if (!this.#mount) {
       if (!this.isConnected) return;
       // Upgrading an element reports each of its attributes as added, and must keep its markup.
@@ -159,14 +177,18 @@ class TsunaguDemo extends HTMLElement {
       if (name === 'lang') this.#loadPrerendered();
       else if (name !== 'controls') this.#reset();
       viewportObserver.observe(this); // the previous download may have failed
-    } else if (this.#bundle === this.#mountedBundle) {
+      return;
+    }
+    // A link overrides `state` only until the host changes that.
+    if (name === 'state') this.#link = undefined;
+    if (this.#bundle === this.#mountedBundle) {
       // A host may copy each step's permalink into `state`, which must not restart the figure.
       if (name !== 'state' || newValue !== this.#shownState) this.#showFigure();
     } else {
       // The new figure is in another bundle, so start over as a newly connected element.
       this.#unmount();
       this.#root.replaceChildren();
-      this.connectedCallback();
+      this.#prepare();
     }
   }
 
@@ -179,20 +201,41 @@ class TsunaguDemo extends HTMLElement {
       [module, { style }] = await Promise.all([
         load(bundle),
         bundle.importStyle(),
-        bundle.downloadEngine?.(),
+        bundle.importEngine?.(),
       ]);
     } catch (error) {
-      return this.fail('loadFailed', error.message, () => this.start());
+      await this.#offerRetry(error, bundle.wasm);
+      return this.start();
     }
     if (!this.isConnected || this.#mount) return;
     if (bundle !== this.#bundle) return this.start(); // an attribute changed during the download
 
+    this.#openLink(); // one to a custom challenge can be recognized only now
     this.#adopt(sharedStyle, style);
     this.#mountedBundle = bundle;
     this.#mount = bundle.spareMounts.pop() ?? new module.Mount(document.createElement('div'));
     // Page translators replace text nodes that Yew still references.
     this.#mount.node.translate = false;
     this.#showFigure();
+  }
+
+  /** Resolves to a new worker for the playground. */
+  #startEngine = async () => {
+    const { downloadEngine, startEngine } = await bundles.playground.importEngine();
+    let files;
+    try {
+      files = await downloadEngine(engineUrls, bundles.playground.module.engineSize, this.#root);
+    } catch (error) {
+      await this.#offerRetry(error, engineUrls[1]);
+      return this.#startEngine();
+    }
+    return startEngine(files);
+  };
+
+  /** Reports that the download of `url` has failed. Resolves when the reader wants to try again. */
+  async #offerRetry(error, url) {
+    await new Promise(resolve => this.fail('loadFailed', error.message, resolve));
+    await reloadIfRedeployed(url, import.meta.url);
   }
 
   /** Makes these strings of CSS the style sheets of the shadow root. */
@@ -204,7 +247,10 @@ class TsunaguDemo extends HTMLElement {
   #reveal() {
     if (!this.#mount || this.#mount.node.parentNode) return;
     const replace = this.#bundle === bundles.playground ? replacePlayground : replaceFigure;
+    const notices = this.#root.querySelectorAll(':host > .notice');
     replace(this.#root, this.#mount.node, this.#takeInput());
+    // The introduction works although the engine has failed to download.
+    if (this.#bundle === bundles.playground) this.#root.append(...notices);
   }
 
   /** Records the input to the prerendered markup, unless a permalink will replace its state. */
@@ -224,14 +270,14 @@ class TsunaguDemo extends HTMLElement {
     return input;
   }
 
-  /** Opens a permalink to this figure, as written by its copy-link button. */
-  #onHashChange = () => {
-    const link = location.hash.slice(1);
-    if (figureOf(link) !== this.#attributes.lesson) return;
-    this.#link = link;
+  /** Opens the link in the page's URL, if it is for this element. */
+  #openLink() {
+    const { code, demo } = currentLink(startOf);
+    if (demo !== this) return;
+    this.#link = code;
     if (this.#mount) this.#showFigure();
     else this.#updateRecording();
-  };
+  }
 
   #unmount() {
     if (!this.#mount) return;
@@ -253,15 +299,16 @@ class TsunaguDemo extends HTMLElement {
   }
 
   get #attributes() {
-    // The `lesson` attribute takes the name of a figure.
-    const figure = this.getAttribute('lesson') ?? 'volumes';
+    const lang = /^en\b/i.test(this.closest('[lang]')?.lang) ? 'en' : 'ja';
     return {
-      lesson: figure,
-      lang: /^en\b/i.test(this.closest('[lang]')?.lang) ? 'en' : 'ja',
-      state: this.getAttribute('state') ?? (figureOf(this.#link) === figure ? this.#link : ''),
+      // The `lesson` attribute takes the name of a figure.
+      lesson: this.getAttribute('lesson') ?? 'volumes',
+      lang,
+      state: this.#link ?? this.getAttribute('state') ?? '',
       challenge: challengeOf(this),
       loadEditor,
-      startEngine,
+      startEngine: this.#startEngine,
+      introReplies: bundles.playground.module?.introReplies[lang],
       // Whether to show the undo, redo and permalink controls.
       full: this.getAttribute('controls') !== 'chapter',
     };
@@ -300,13 +347,15 @@ class TsunaguDemo extends HTMLElement {
 
   #showFigure() {
     this.#shownState = undefined;
-    this.#mount.show(this.#attributes, ({ type, ...detail }) => {
+    const onEvent = ({ type, ...detail }) => {
       whenReleased(this.#root, () => {
         if (type === 'ready') this.#reveal();
         if (type === 'step') this.#shownState = detail.state;
         this.#emit(type, detail);
       });
-    });
+    };
+    const attributes = { ...this.#attributes, copy: nameOfCopy(this) };
+    this.#mount.show(attributes, onEvent, code => fragmentOf(this, code, startOf));
   }
 
   #emit(type, detail) {
@@ -359,5 +408,6 @@ if (!customElements.get('tsunagu-demo')) {
     inherits: true,
     initialValue: '16px',
   });
+  addEventListener('hashchange', scrollToLinkedDemo);
   customElements.define('tsunagu-demo', TsunaguDemo);
 }

@@ -14,26 +14,42 @@ onmessage = ({ data: wasm }) => {
   wasm_bindgen({ module_or_path: wasm.arrayBuffer() }).then(() => true, String).then(postMessage);
 };`;
 
-async function download(url) {
+async function download(url, onBytes) {
   const response = await fetch(url);
   if (!response.ok) throw new Error(`${response.status}: ${url}`);
-  return response.blob();
+  const transform = (chunk, stream) => {
+    onBytes?.(chunk.length);
+    stream.enqueue(chunk);
+  };
+  return new Response(response.body.pipeThrough(new TransformStream({ transform }))).blob();
 }
 
 /** Kept, so that replacing a worker needs no network. */
 let engineFiles;
+/** The playgrounds that wait for the download. */
+const waiting = new Set();
 
-/** Downloads the worker's script and module from `urls` once. A failure can be retried. */
-export function downloadEngine(urls) {
-  return (engineFiles ??= Promise.all(urls.map(download)).catch(error => {
+/**
+ * Downloads the worker's script and module from `urls` once. A failure can be retried. Meanwhile,
+ * it moves the progress bar inside `root`. `size` is that of the module, in bytes.
+ */
+export function downloadEngine([script, wasm], size, root) {
+  let received = 0;
+  const showProgress = bytes => {
+    received += bytes;
+    for (const root of waiting)
+      root.querySelector('.engine-download progress')?.setAttribute('value', received / size);
+  };
+  waiting.add(root);
+  engineFiles ??= Promise.all([download(script), download(wasm, showProgress)]).catch(error => {
     engineFiles = undefined;
     throw error;
-  }));
+  });
+  return engineFiles.finally(() => waiting.delete(root));
 }
 
-/** Resolves to a new worker. `urls` are as for `downloadEngine`. */
-export async function startEngine(urls) {
-  const [script, wasm] = await downloadEngine(urls);
+/** Resolves to a new worker, given the result of `downloadEngine`. */
+export async function startEngine([script, wasm]) {
   const url = URL.createObjectURL(new Blob([script, WORKER], { type: 'text/javascript' }));
   const worker = new Worker(url);
   worker.postMessage(wasm);

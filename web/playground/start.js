@@ -102,13 +102,12 @@ async function start(script, wasm) {
   // After a panic the module is unusable until the page is reloaded.
   addEventListener('tsunagu:panic', () => offerRetry().then(() => location.reload()));
   const reveal = awaitPlayground();
-  // The files of the workers and the editor are next to the playground's, and have the same version.
+  // The files of the workers and the editor are next to the playground's.
   const urls = name =>
     [script, wasm].map(url => new URL(url.replace('playground', name), location));
-  const [module] = await Promise.all([
-    load(script, wasm),
-    withRetry(() => downloadEngine(urls('engine-worker'))),
-  ]);
+  const module = await load(script, wasm);
+  const engine = urls('engine-worker');
+  const download = () => downloadEngine(engine, module.engineSize, container);
   const mount = new module.Mount(document.createElement('div'));
   // Page translators replace text nodes that Yew still references.
   mount.node.translate = false;
@@ -122,7 +121,8 @@ async function start(script, wasm) {
     lang,
     isPage: true,
     diagnose: question => diagnose(urls('why-worker'), question),
-    startEngine: () => startEngine(urls('engine-worker')),
+    startEngine: () => withRetry(engine[1], download).then(startEngine),
+    introReplies: module.introReplies[lang],
     loadEditor: () => importScript(script.replace('playground', 'editor')),
   };
   const show = () => mount.show({ ...attributes, state: linked() }, onEvent);

@@ -14,7 +14,7 @@ async function importScript(url) {
 
 /** Downloads and instantiates a WebAssembly module, and returns its exports. */
 function load(script, wasm) {
-  return withRetry(async () => {
+  return withRetry(wasm, async () => {
     // Both downloads start at once, which saves a round trip.
     const [module, response] = await Promise.all([importScript(script), fetch(wasm)]);
     await module.default({ module_or_path: response });
@@ -22,14 +22,15 @@ function load(script, wasm) {
   });
 }
 
-/** Returns the result of `download`. After each failure, the reader can try again. */
-async function withRetry(download) {
+/** Returns the result of `download`, which fetches `url`. After a failure, the reader can retry. */
+async function withRetry(url, download) {
   while (true) {
     try {
       return await download();
     } catch (error) {
       console.error(error);
       await offerRetry();
+      await reloadIfRedeployed(url);
     }
   }
 }

@@ -243,6 +243,17 @@ const LINTS: Lane = &[
     )
     .requires(&[Requirement::NodePackages]),
     Check::new(
+        "eslint",
+        "node tests/node_modules/.bin/eslint --config tests/lint/eslint.config.mjs",
+    )
+    .requires(&[Requirement::NodePackages]),
+    Check::new(
+        "tsc",
+        "node tests/node_modules/.bin/tsc --project tests/lint",
+    )
+    .requires(&[Requirement::NodePackages]),
+    Check::new("css", "node tests/lint/style-sheets.mjs").requires(&[Requirement::NodePackages]),
+    Check::new(
         "clippy",
         "cargo clippy --workspace --all-targets --all-features -- -D warnings",
     ),

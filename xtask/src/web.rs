@@ -121,7 +121,7 @@ fn generate(product: Product, profile: Profile, directory: &Path) -> Result<()> 
         Product::Embed => "-- embed",
     };
     if !matches!(product, Product::Lessons) {
-        bundle_editor(product, profile, directory)?;
+        bundle_editor(product, profile, &directory.join("assets"))?;
     }
     let profile = match profile {
         Profile::Dev => "dev",

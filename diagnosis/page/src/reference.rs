@@ -23,57 +23,52 @@ const ICON: &str = "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg'
     viewBox='0 0 32 32'%3E%3Cpath d='M8 8v16M24 8v16M8 16h16' fill='none' \
     stroke='%233a5fcd' stroke-width='4' stroke-linecap='round'/%3E%3C/svg%3E";
 
-/// Returns the contents of every file of the reference, after its path from the root of the site.
-pub fn files() -> impl Iterator<Item = (String, String)> {
-    let pages = pages().map(|page| {
-        let html = render(html! { <ReferencePage ..page /> });
+/// Returns the contents of every page of the reference, after its path from the root of the site.
+/// The pages load their [`assets`] from the directory `assets` in that root.
+pub fn files(assets: &str) -> impl Iterator<Item = (String, String)> {
+    let assets = site_url(assets);
+    pages().map(move |page| {
+        let html = render(view(page, &assets));
         (page.path(), format!("<!doctype html>{html}"))
-    });
-    pages.chain(assets().map(|(path, contents)| (path.to_owned(), contents)))
+    })
 }
 
-/// Returns the path and the contents of each file that the pages share.
-fn assets() -> [(&'static str, String); 3] {
+/// Returns the name and the contents of each file that the pages share.
+pub fn assets(compile_style: fn(&str) -> String) -> [(&'static str, String); 3] {
     let style = include_str!("reference/reference.css");
     [
         (
-            "errors/reference.css",
-            [BASE_STYLE, PAGE_STYLE, crate::STYLE, style].concat(),
+            "reference.css",
+            compile_style(&[BASE_STYLE, PAGE_STYLE, crate::STYLE, style].concat()),
         ),
         (
-            "errors/reference.js",
+            "reference.js",
             include_str!("reference/reference.js").into(),
         ),
-        ("errors/preferences.js", PREFERENCES_SCRIPT.into()),
+        ("preferences.js", PREFERENCES_SCRIPT.into()),
     ]
 }
 
 /// Returns every page of the reference.
-fn pages() -> impl Iterator<Item = ReferencePageProps> {
+fn pages() -> impl Iterator<Item = ReferencePage> {
     Lang::ALL.into_iter().flat_map(|lang| {
         let rules = catalog().pages().map(Some);
         rules
             .chain([None])
-            .map(move |rule| ReferencePageProps { lang, rule })
+            .map(move |rule| ReferencePage { lang, rule })
     })
 }
 
-/// Properties for [`ReferencePage`].
-#[derive(Clone, Copy, Properties)]
-struct ReferencePageProps {
+/// A page of the reference.
+#[derive(Clone, Copy)]
+struct ReferencePage {
     /// The display language.
     lang: Lang,
     /// The rule to show, or `None` for the index.
     rule: Option<&'static Rule>,
 }
 
-impl PartialEq for ReferencePageProps {
-    fn eq(&self, other: &ReferencePageProps) -> bool {
-        self.path() == other.path()
-    }
-}
-
-impl ReferencePageProps {
+impl ReferencePage {
     /// Returns the path of the file, relative to the root of the site.
     fn path(&self) -> String {
         let name = self.rule.map_or("index", |rule| &rule.id);
@@ -82,13 +77,12 @@ impl ReferencePageProps {
 
     /// Returns the URL of this page in `lang`.
     fn url_in(self, lang: Lang) -> String {
-        site_url(&ReferencePageProps { lang, ..self }.path())
+        site_url(&ReferencePage { lang, ..self }.path())
     }
 }
 
-/// A whole page of the reference, without the doctype.
-#[component]
-fn ReferencePage(page: &ReferencePageProps) -> Html {
+/// Renders a whole page, without the doctype. `assets` is the URL of the shared files' directory.
+fn view(page: ReferencePage, assets: &str) -> Html {
     let lang = page.lang;
     let (title, description, content) = match page.rule {
         Some(rule) => (
@@ -112,9 +106,9 @@ fn ReferencePage(page: &ReferencePageProps) -> Html {
                 <meta name="description" content={description} />
                 <title>{ format!("{title} — Tsunagu") }</title>
                 <link rel="icon" href={ICON} />
-                <link rel="stylesheet" href="../reference.css" />
-                <script src="../preferences.js" />
-                <script src="../reference.js" />
+                <link rel="stylesheet" href={format!("{assets}/reference.css")} />
+                <script src={format!("{assets}/preferences.js")} />
+                <script src={format!("{assets}/reference.js")} />
             </head>
             <body data-copied={tsunagu_ui::Label::Copied.text(lang)}>
                 <div class="page">

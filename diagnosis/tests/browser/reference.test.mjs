@@ -6,7 +6,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import nodeTest from 'node:test';
 import { assertAccessible, assertFitsViewport } from '../../../tests/browser/accessibility.mjs';
 import { cliPath, knownError, paste, why } from './diagnosis.mjs';
-import { repoPath, site, test } from '../../../tests/browser/harness.mjs';
+import { assetsOf, repoPath, site, test } from '../../../tests/browser/harness.mjs';
 
 const rules = JSON.parse(
   execFileSync(cliPath, ['explain', '--json', '--lang', 'en'], { maxBuffer: Infinity }),
@@ -157,6 +157,6 @@ nodeTest('of all scripts and modules, only the diagnosis worker contains the cat
   );
   assert.deepEqual(
     files.filter(file => readFileSync(repoPath(file)).includes(nfs.summary)),
-    ['dist/page/why-worker_bg.wasm'],
+    [`dist/page/${assetsOf('page')}/why-worker_bg.wasm`],
   );
 });

@@ -127,7 +127,8 @@ const SITE: Site = Site {
     template: include_str!("../../../index.html"),
     base_url: None,
     repository_url: None,
-    version: "1",
+    assets: "assets",
+    compile_style: str::to_owned,
     playground: None,
 };
 
@@ -160,7 +161,7 @@ fn lesson_page_has_its_figures_and_one_module_that_contains_them() {
     for (lesson, _, html) in lesson_pages() {
         let slugs: Vec<_> = lesson.figures().map(|figure| figure.slug).collect();
         assert_eq!(between(&html, "data-figure=\"", "\""), slugs);
-        let [module] = between(&html, "\"../../site-", "_bg.wasm")[1..] else {
+        let [module] = between(&html, "\"../../assets/site-", "_bg.wasm")[1..] else {
             panic!("{} should load one module", lesson.slug);
         };
         let bundle = BUNDLES

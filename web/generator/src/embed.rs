@@ -1,18 +1,20 @@
 //! Everything in the embed.
 //!
 //! A host page should download only the figure that it shows, so each figure and each bundle has
-//! files of its own:
+//! files of its own. Only the files that an author names have fixed paths. `tsunagu.js` loads all
+//! others from `assets-HASH/`, so whichever version of it a browser has cached gets its own files.
 //!
 //! | File | Contents | Loaded by |
 //! |---|---|---|
-//! | `figures.js` | An index of the figures, and the CSS that they all share | `tsunagu.js` |
-//! | `prerendered/FIGURE.js` | The HTML of the initial state | `tsunagu.js`, if the page lacks it |
-//! | `styles/BUNDLE.js` | The CSS that only this bundle needs | `tsunagu.js` |
+//! | `assets-HASH/figures.js` | An index of the figures, and the CSS that they all share | `tsunagu.js` |
+//! | `assets-HASH/prerendered/FIGURE.js` | The HTML of the initial state | `tsunagu.js`, if the page lacks it |
+//! | `assets-HASH/styles/BUNDLE.js` | The CSS that only this bundle needs | `tsunagu.js` |
 //! | `styles/BUNDLE.css` | All the CSS of the bundle | The snippets and the Vue components |
 //! | `snippets/FIGURE.LANG.html` | The element, with the initial state inside | The author |
 //! | `vue/FIGURE.vue` | A component that renders the same | The author |
 
 use crate::output::Output;
+use crate::style::for_shadow_root;
 use crate::{playground, wasm};
 use anyhow::Result;
 use serde_json::{Map, json};
@@ -20,22 +22,21 @@ use std::slice;
 use tsunagu_figures::BUNDLES;
 use tsunagu_figures::figure::{Figure, FigureView};
 use tsunagu_figures::prerender::render;
-use tsunagu_figures::style::{for_shadow_root, stylesheet};
+use tsunagu_figures::style::stylesheet;
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::INTRO;
 use tsunagu_ui::components::Prerendered;
 use yew::html;
 
-/// The files that are copied from `web/embed`.
-const ASSETS: [&str; 8] = [
-    "tsunagu.js",
-    "tsunagu.d.ts",
+/// The files that are copied from `web/embed` as they are.
+const PUBLIC_FILES: [&str; 4] = ["tsunagu.d.ts", "vue.js", "vue.d.ts", "package.json"];
+/// The scripts in `web/embed` that `tsunagu.js` and `index.html` load.
+const SCRIPTS: [&str; 5] = [
     "early-input.js",
-    "vue.js",
-    "vue.d.ts",
-    "index.html",
     "frame.js",
-    "package.json",
+    "links.js",
+    "redeploy.js",
+    "scheme.js",
 ];
 
 /// The name of the playground, both as a figure and as a bundle.
@@ -49,33 +50,66 @@ struct PrerenderedFigure {
     bundle: &'static str,
     /// JavaScript that defines `markup`, a function from the element's attributes to HTML.
     script: String,
+    snippets: Vec<Snippet>,
+}
+
+/// An element with its initial state inside, for an author to paste.
+struct Snippet {
+    /// The path in `snippets/`, without the extension.
+    name: String,
+    attributes: String,
+    html: String,
 }
 
 /// Builds the embed into an empty directory.
 pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
-    write_modules(profile, output)?;
-    for asset in ASSETS {
-        output.copy("web/embed", asset)?;
-    }
-    output.copy("web/playground", "engine.js")?;
-
     let mut figures = Vec::new();
     for bundle in BUNDLES {
-        write_style(bundle.name, bundle.style, output)?;
-        for figure in bundle.figures {
-            figures.push(prerender(figure, bundle.name, output)?);
+        figures.extend(bundle.figures.iter().map(|it| prerender(it, bundle.name)));
+    }
+    figures.push(prerender_playground());
+    let assets = output.write_assets(|assets| write_assets(profile, &figures, assets))?;
+
+    for file in PUBLIC_FILES {
+        output.copy("web/embed", file)?;
+    }
+    output.write(
+        "tsunagu.js",
+        include_str!("../../embed/tsunagu.js").replace("'./", &format!("'./{assets}/")),
+    )?;
+    let frame = include_str!("../../embed/index.html");
+    output.write("index.html", frame.replace("assets-HASH", &assets))?;
+    for (bundle, own) in styles() {
+        let all = for_shadow_root(&(stylesheet(&[]) + own));
+        output.write(&format!("styles/{bundle}.css"), all)?;
+    }
+    for figure in &figures {
+        output.write(&format!("vue/{}.vue", figure.name), vue_component(figure))?;
+        for snippet in &figure.snippets {
+            let path = format!("snippets/{}.html", snippet.name);
+            output.write(&path, snippet.render(figure.bundle, &assets))?;
         }
     }
-    write_style(PLAYGROUND, tsunagu_playground_page::STYLE, output)?;
-    figures.push(prerender_playground(output)?);
+    Ok(())
+}
 
-    for figure in &figures {
-        let PrerenderedFigure { name, script, .. } = figure;
-        let module = format!("{script}\nexport {{ markup }};\n");
-        output.write(&format!("prerendered/{name}.js"), module)?;
-        output.write(&format!("vue/{name}.vue"), vue_component(figure))?;
+/// Writes the files that `tsunagu.js` loads.
+fn write_assets(profile: &str, figures: &[PrerenderedFigure], assets: &Output) -> Result<()> {
+    write_modules(profile, assets)?;
+    playground::describe_engine(assets)?;
+    for script in SCRIPTS {
+        assets.copy("web/embed", script)?;
     }
-    output.write("figures.js", index(&figures))
+    assets.copy("web/playground", "engine.js")?;
+    for (bundle, own) in styles() {
+        let module = format!("export const style = {};\n", json!(for_shadow_root(own)));
+        assets.write(&format!("styles/{bundle}.js"), module)?;
+    }
+    for PrerenderedFigure { name, script, .. } in figures {
+        let module = format!("{script}\nexport {{ markup }};\n");
+        assets.write(&format!("prerendered/{name}.js"), module)?;
+    }
+    assets.write("figures.js", index(figures))
 }
 
 /// Compiles and writes the WebAssembly modules.
@@ -93,49 +127,44 @@ fn write_modules(profile: &str, output: &Output) -> Result<()> {
     Ok(())
 }
 
-/// Writes the two files of a bundle's CSS. `own` is the CSS that only this bundle needs.
-fn write_style(bundle: &str, own: &str, output: &Output) -> Result<()> {
-    let module = format!("export const style = {};\n", json!(for_shadow_root(own)));
-    output.write(&format!("styles/{bundle}.js"), module)?;
-    let all = for_shadow_root(&(stylesheet(&[]) + own));
-    output.write(&format!("styles/{bundle}.css"), all)
+/// Returns the name of each bundle, and the CSS that only it needs.
+fn styles() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let figures = BUNDLES.iter().map(|bundle| (bundle.name, bundle.style));
+    figures.chain([(PLAYGROUND, tsunagu_playground_page::STYLE)])
 }
 
-/// Renders a figure in each language, and writes its snippets.
-fn prerender(
-    figure: &'static Figure,
-    bundle: &'static str,
-    output: &Output,
-) -> Result<PrerenderedFigure> {
+/// Renders a figure in each language.
+fn prerender(figure: &'static Figure, bundle: &'static str) -> PrerenderedFigure {
     let (name, figures) = (figure.slug, slice::from_ref(figure));
-    let mut screens = Map::new();
+    let (mut screens, mut snippets) = (Map::new(), Vec::new());
     for lang in Lang::ALL {
         let html = render(html! {
             <Prerendered {lang}><FigureView {figures} slug={name} {lang} /></Prerendered>
         });
         let tag = lang.tag();
-        output.write(
-            &format!("snippets/{name}.{tag}.html"),
-            snippet(&format!("lesson=\"{name}\" lang=\"{tag}\""), bundle, &html),
-        )?;
-        screens.insert(tag.into(), html.into());
+        screens.insert(tag.into(), html.clone().into());
+        snippets.push(Snippet {
+            name: format!("{name}.{tag}"),
+            attributes: format!("lesson=\"{name}\" lang=\"{tag}\""),
+            html,
+        });
     }
     let script = format!(
         "const screens = {:#};\n\n\
          const markup = ({{ lang }}) => screens[lang];\n",
         json!(screens)
     );
-    Ok(PrerenderedFigure {
+    PrerenderedFigure {
         name,
         bundle,
         script,
-    })
+        snippets,
+    }
 }
 
-/// Renders each start of the playground in each language, and writes their snippets. Any other
-/// challenge gets an empty screen.
-fn prerender_playground(output: &Output) -> Result<PrerenderedFigure> {
-    let mut screens = Map::new();
+/// Renders each start of the playground in each language. Any other challenge gets an empty screen.
+fn prerender_playground() -> PrerenderedFigure {
+    let (mut screens, mut snippets) = (Map::new(), Vec::new());
     for lang in Lang::ALL {
         let tag = lang.tag();
         let screen = |name: Option<&str>| render(playground::screen(name, false, lang));
@@ -149,12 +178,12 @@ fn prerender_playground(output: &Output) -> Result<PrerenderedFigure> {
                     format!(" challenge=\"{name}\""),
                 ),
             };
-            let attributes = format!("lesson=\"{PLAYGROUND}\"{challenge} lang=\"{tag}\"");
-            output.write(
-                &format!("snippets/{file}.{tag}.html"),
-                snippet(&attributes, PLAYGROUND, &html),
-            )?;
-            screens.insert(format!("{name}.{tag}"), html.into());
+            screens.insert(format!("{name}.{tag}"), html.clone().into());
+            snippets.push(Snippet {
+                name: format!("{file}.{tag}"),
+                attributes: format!("lesson=\"{PLAYGROUND}\"{challenge} lang=\"{tag}\""),
+                html,
+            });
         }
     }
     let script = format!(
@@ -163,22 +192,28 @@ fn prerender_playground(output: &Output) -> Result<PrerenderedFigure> {
          screens[`${{challenge || state || '{INTRO}'}}.${{lang}}`] ?? screens[lang];\n",
         json!(screens)
     );
-    Ok(PrerenderedFigure {
+    PrerenderedFigure {
         name: PLAYGROUND,
         bundle: PLAYGROUND,
         script,
-    })
+        snippets,
+    }
 }
 
-/// Returns the snippet as a single line that starts with a script tag, which Markdown passes
-/// through unchanged.
-fn snippet(attributes: &str, bundle: &str, html: &str) -> String {
-    let html = html.replace('\n', "&#10;");
-    format!(
-        "<script type=\"module\" src=\"tsunagu/tsunagu.js\"></script>\
-         <tsunagu-demo {attributes}><template shadowrootmode=\"open\">\
-         <link rel=\"stylesheet\" href=\"tsunagu/styles/{bundle}.css\">{html}</template></tsunagu-demo>\n"
-    )
+impl Snippet {
+    /// Returns it as a single line that starts with a script tag, which Markdown passes through
+    /// unchanged.
+    ///
+    /// The name of the assets is only the query of its URLs. That keeps a cached file from an
+    /// earlier build away from this markup, and a pasted copy still works with a later build.
+    fn render(&self, bundle: &str, assets: &str) -> String {
+        let (attributes, html) = (&self.attributes, self.html.replace('\n', "&#10;"));
+        format!(
+            "<script type=\"module\" src=\"tsunagu/tsunagu.js?{assets}\"></script>\
+             <tsunagu-demo {attributes}><template shadowrootmode=\"open\">\
+             <link rel=\"stylesheet\" href=\"tsunagu/styles/{bundle}.css?{assets}\">{html}</template></tsunagu-demo>\n"
+        )
+    }
 }
 
 /// Returns the Vue component of a figure. It has its own copy of the markup, for the reason that
@@ -191,6 +226,7 @@ fn vue_component(figure: &PrerenderedFigure) -> String {
         name,
         bundle,
         script,
+        ..
     } = figure;
     format!(
         "<script>\n\

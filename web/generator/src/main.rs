@@ -16,6 +16,7 @@ mod output;
 #[cfg(feature = "playground")]
 mod playground;
 mod site;
+mod style;
 mod wasm;
 
 use anyhow::{Result, bail};

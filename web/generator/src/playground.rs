@@ -1,6 +1,8 @@
 //! Prerenders the playground, by running its engine and its page together.
 
-use tsunagu_engine::{course, prerender as play};
+use crate::output::Output;
+use anyhow::Result;
+use tsunagu_engine::{course, intro_replies, prerender as play};
 use tsunagu_i18n::Lang;
 use tsunagu_playground_page::{PlaygroundProps, START_SCRIPT, STYLE, prerender, showcase};
 use tsunagu_protocol::EXAMPLE;
@@ -22,6 +24,19 @@ pub(crate) const APP: App = App {
     style: STYLE,
     start_script: START_SCRIPT,
 };
+
+/// Adds to `playground.js` what the page needs to know of the engine before that has arrived: its
+/// size, for the progress bar, and its replies to the introduction in each language.
+pub(crate) fn describe_engine(assets: &Output) -> Result<()> {
+    let size = assets.read("engine-worker_bg.wasm")?.len();
+    let mut script =
+        format!("\nexport const engineSize = {size};\nexport const introReplies = {{\n");
+    for lang in Lang::ALL {
+        let bytes = postcard::to_vec(&intro_replies(lang))?;
+        script += &format!("  {}: new Uint8Array({bytes:?}),\n", lang.tag());
+    }
+    assets.append("playground.js", &(script + "};\n"))
+}
 
 /// Renders the playground as it looks before any input, with the built-in challenge `name`, or with
 /// no challenge for `None`. `is_page` is true for a page of the site, and false for the embed.

@@ -6,7 +6,7 @@
 //! on GitHub, the pages link to it.
 
 use crate::output::Output;
-use crate::wasm;
+use crate::{style, wasm};
 use anyhow::{Result, ensure};
 use std::env;
 use tsunagu_i18n::Lang;
@@ -35,16 +35,13 @@ pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
     let template = template(output)?;
     let base_url = url_from_env("TSUNAGU_SITE_URL")?.map(|url| url + "/");
     let repository_url = url_from_env("TSUNAGU_REPOSITORY_URL")?;
-    let mut version = 0;
-    for module in wasm::compile(PACKAGES, "", profile)? {
-        module.write(&module.name, output)?;
-        version ^= module.hash;
-    }
+    let assets = output.write_assets(|assets| write_assets(profile, assets))?;
     let site = Site {
         template: &template,
         base_url: base_url.as_deref(),
         repository_url: repository_url.as_deref(),
-        version: &format!("{version:x}"),
+        assets: &assets,
+        compile_style: style::compile,
         playground: PLAYGROUND,
     };
 
@@ -62,13 +59,27 @@ pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
     write_diagnosis(site, output)
 }
 
+/// Writes the WebAssembly modules, and the other files that the pages load.
+fn write_assets(profile: &str, assets: &Output) -> Result<()> {
+    for module in wasm::compile(PACKAGES, "", profile)? {
+        module.write(&module.name, assets)?;
+    }
+    #[cfg(feature = "playground")]
+    crate::playground::describe_engine(assets)?;
+    #[cfg(feature = "diagnosis")]
+    for (path, contents) in tsunagu_why_page::reference::assets(style::compile) {
+        assets.write(path, contents)?;
+    }
+    Ok(())
+}
+
 /// Writes the diagnosis page and the error reference.
 #[cfg(feature = "diagnosis")]
 fn write_diagnosis(site: Site, output: &Output) -> Result<()> {
     use tsunagu_why_page::{page, reference};
 
     output.write(paths::DIAGNOSIS, page::prerender(site))?;
-    reference::files().try_for_each(|(path, contents)| output.write(&path, contents))
+    reference::files(site.assets).try_for_each(|(path, contents)| output.write(&path, contents))
 }
 
 /// Writes placeholders for the diagnosis page and the index of the error reference.

@@ -16,7 +16,7 @@ pub(crate) struct Module {
     /// worker, and all others get an ES module.
     pub(crate) name: String,
     /// A hash of the module and of the options for its bindings.
-    pub(crate) hash: u64,
+    hash: u64,
     bytes: Vec<u8>,
     /// The directory in which the bindings are cached. Generating them takes seconds, and most
     /// edits change few modules.

@@ -8,13 +8,19 @@ use crate::{SiteText, paths};
 use std::rc::Rc;
 use std::slice;
 use tsunagu_figures::prerender::render;
-use tsunagu_figures::style::{minify, stylesheet};
+use tsunagu_figures::style::stylesheet;
 use tsunagu_figures::{BUNDLES, Bundle, CHAPTER, CLUSTER};
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::{INTRO, Listing, page_file};
 use tsunagu_ui::Label;
 use tsunagu_ui::style::PAGE_STYLE;
 use yew::prelude::*;
+
+/// The script that loads the modules of a page.
+const LOAD_SCRIPT: &str = concat!(
+    include_str!("../../embed/redeploy.js"),
+    include_str!("../load.js")
+);
 
 /// The script that starts the figures of a page.
 const START_SCRIPT: &str = concat!(
@@ -44,9 +50,11 @@ pub struct Site<'a> {
     pub base_url: Option<&'a str>,
     /// The absolute URL of the project's repository without a trailing slash, if it is known.
     pub repository_url: Option<&'a str>,
-    /// The query string that is appended to the URLs of the WebAssembly modules. It changes
-    /// whenever the modules do, so that a browser does not use stale copies from its cache.
-    pub version: &'a str,
+    /// The directory of the WebAssembly modules in the root of the site. Its name changes whenever
+    /// they do, so that a page never gets those of another build.
+    pub assets: &'a str,
+    /// Turns a style sheet into the form that browsers get.
+    pub compile_style: fn(&str) -> String,
     /// The application on [`Page::Playground`]. Without it, the page says that it is not built yet.
     pub playground: Option<App>,
 }
@@ -183,7 +191,8 @@ impl Site<'_> {
     /// Returns the HTML that stands in for a page that this build leaves out.
     #[must_use]
     pub fn render_placeholder(self) -> String {
-        let head = format!("<title>Tsunagu</title><style>{PAGE_STYLE}</style>");
+        let style = (self.compile_style)(PAGE_STYLE);
+        let head = format!("<title>Tsunagu</title><style>{style}</style>");
         let notice =
             |lang: Lang| html! { <p lang={lang.tag()}>{ SiteText::NotBuilt.text(lang) }</p> };
         let body =
@@ -199,7 +208,7 @@ impl Site<'_> {
         let mut head = format!(
             "<title>{} — Tsunagu</title>{}",
             title.join(" / "),
-            style_and_preferences(&page_style(&[]))
+            self.style_and_preferences(&page_style(&[]))
         );
         if self.base_url.is_none() {
             let script = include_str!("../not-found.js");
@@ -220,14 +229,21 @@ impl Site<'_> {
     }
 
     /// Returns the `<script>` that loads a WebAssembly module. `start` is JavaScript that defines
-    /// `start(scriptUrl, wasmUrl)` with the functions of `load.js`, and `module` is a relative URL
-    /// without an extension.
+    /// `start(scriptUrl, wasmUrl)` with the functions of `load.js`, `root` is the relative URL of
+    /// the site's root, and `module` is the name of the module.
     #[must_use]
-    pub fn script(self, start: &str, module: &str) -> String {
-        let (load, version) = (include_str!("../load.js"), self.version);
+    pub fn script(self, start: &str, root: &str, module: &str) -> String {
+        let url = format!("{root}{}/{module}", self.assets);
         format!(
-            r#"<script type="module">{load}{start}start("{module}.js?{version}", "{module}_bg.wasm?{version}");</script>"#
+            r#"<script type="module">{LOAD_SCRIPT}{start}start("{url}.js", "{url}_bg.wasm");</script>"#
         )
+    }
+
+    /// Returns the elements of the head that style a page, in the theme that the reader has chosen.
+    #[must_use]
+    pub fn style_and_preferences(self, style: &str) -> String {
+        let style = (self.compile_style)(style);
+        format!("<style>{style}</style><script>{PREFERENCES_SCRIPT}</script>")
     }
 
     /// Returns the head and the body of a page.
@@ -242,10 +258,10 @@ impl Site<'_> {
                 .filter(|_| matches!(page, Page::Front | Page::Playground(_)))
                 .map_or("", |app| app.style);
         let script = module
-            .map(|module| self.script(START_SCRIPT, &format!("{root}site-{module}")))
-            .or(app.map(|app| self.script(app.start_script, &format!("{root}playground"))));
+            .map(|module| self.script(START_SCRIPT, root, &format!("site-{module}")))
+            .or(app.map(|app| self.script(app.start_script, root, "playground")));
         let mut head = self.metadata(page, root, lang);
-        head += &style_and_preferences(&style);
+        head += &self.style_and_preferences(&style);
         head += script.as_deref().unwrap_or_default();
 
         let other = lang.other();
@@ -349,12 +365,6 @@ pub fn script_notices(lang: Lang) -> Html {
 /// Returns the CSS of a page whose figures are in these bundles.
 fn page_style(bundles: &[Bundle]) -> String {
     stylesheet(bundles) + PAGE_STYLE + include_str!("../lesson.css")
-}
-
-/// Returns the elements of the head that style a page, in the theme that the reader has chosen.
-fn style_and_preferences(style: &str) -> String {
-    let style = minify(style);
-    format!("<style>{style}</style><script>{PREFERENCES_SCRIPT}</script>")
 }
 
 fn lang_attribute(lang: Lang) -> String {

@@ -2,10 +2,9 @@
 
 use super::layout;
 use tsunagu_figures::BUNDLES;
-use tsunagu_figures::style::{minify, stylesheet};
+use tsunagu_figures::style::stylesheet;
 use tsunagu_i18n::Lang;
 use tsunagu_site::SiteText;
-use tsunagu_site::banner::PREFERENCES_SCRIPT;
 use tsunagu_site::page::{Site, script_notices};
 use tsunagu_ui::Label;
 use tsunagu_ui::style::PAGE_STYLE;
@@ -18,11 +17,10 @@ pub fn prerender(site: Site) -> String {
     let description = Lang::ALL
         .map(|lang| SiteText::DiagnosisLead.text(lang))
         .join(" ");
-    let style = minify(&(stylesheet(&BUNDLES) + PAGE_STYLE + crate::STYLE));
-    let script = site.script("const start = load;", "./why-page");
+    let style = site.style_and_preferences(&(stylesheet(&BUNDLES) + PAGE_STYLE + crate::STYLE));
+    let script = site.script("const start = load;", "./", "why-page");
     let head = format!(
-        "<title>Tsunagu</title><meta name=\"description\" content=\"{description}\">\
-         <style>{style}</style><script>{PREFERENCES_SCRIPT}</script>{script}"
+        "<title>Tsunagu</title><meta name=\"description\" content=\"{description}\">{style}{script}"
     );
     let loading = |lang: Lang| {
         html! {

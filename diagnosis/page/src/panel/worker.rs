@@ -13,15 +13,19 @@ use js_sys::{Array, Promise};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, future_to_promise};
-use web_sys::{
-    Blob, BlobPropertyBag, MessageChannel, MessageEvent, RequestCache, RequestInit, Response, Url,
-    Worker,
-};
+use web_sys::{Blob, BlobPropertyBag, MessageChannel, MessageEvent, Response, Url, Worker};
 use yew::platform::spawn_local;
 
 /// The Content Security Policy that blocks all requests.
 const POLICY: &str = "default-src 'none'; script-src 'wasm-unsafe-eval'; worker-src blob:; \
     style-src 'unsafe-inline'; img-src data:; form-action 'none'; base-uri 'none'";
+
+#[wasm_bindgen]
+extern "C" {
+    /// The URL of the page's own script. The worker's files of the same build are next to it.
+    #[wasm_bindgen(thread_local_v2, js_namespace = ["import", "meta"], js_name = url)]
+    static MODULE_URL: String;
+}
 
 thread_local! {
     /// Resolves to the worker. It is `None` before the first request, and after a failed download.
@@ -94,11 +98,8 @@ async fn exchange(worker: &Worker, input: &Input, request: &WorkerRequest) -> Op
 
 fn fetch(name: &'static str) -> Promise {
     future_to_promise(async move {
-        // The file name has no hash, so revalidate it: it must come from the same build as the
-        // page.
-        let init = RequestInit::new();
-        init.set_cache(RequestCache::NoCache);
-        let response: Response = JsFuture::from(window().fetch_with_str_and_init(name, &init))
+        let url = MODULE_URL.with(|base| Url::new_with_base(name, base))?;
+        let response: Response = JsFuture::from(window().fetch_with_str(&url.href()))
             .await?
             .unchecked_into();
         if response.ok() {
