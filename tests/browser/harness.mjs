@@ -75,7 +75,8 @@ export function test(
     const abortedByNavigation = request =>
       /-worker|^blob:/.test(request.url()) && request.failure()?.errorText === 'net::ERR_ABORTED';
     page.on('requestfailed', request => {
-      if (abortedByNavigation(request)) return;
+      // Chromium also reports the missing body of a HEAD request as aborted.
+      if (abortedByNavigation(request) || request.method() === 'HEAD') return;
       recordError(`failed: ${request.url()} ${request.failure()?.errorText}`);
     });
     page.on('response', response => {

@@ -66,7 +66,7 @@ for (const [[lang, width], paths] of distribute(pathsWithFigures, [
         assert.deepEqual(await takeLayoutShifts(page), [], path);
         await assertFitsViewport(page, path);
         const requests = await page.evaluate(() =>
-          performance.getEntriesByType('resource').map(({ name }) => name),
+          performance.getEntriesByType('resource').map(({ name }) => name.split('#')[0]),
         );
         const [script, ...others] = requests.sort();
         assert.ok(script.startsWith(`${site().url}/page/${assetsOf('page')}/site-`), script);
