@@ -16,10 +16,20 @@ const missingIn = script =>
 
 nodeTest('the lint reports newer CSS, also in a custom property', () => {
   const css = `a:state(on) { --x: light-dark(red, blue); top: 1cap; color: color-mix(in srgb, red, blue) }
+    @container style(--a: 1) { a { transition: 1s linear(0, 1) } }
     @media (scripting: enabled) { @starting-style { a { anchor-name: --a; display: grid } } }`;
   assert.deepEqual(
     problemsIn('a.css', css).map(problem => problem.match(/: (.*) is missing/)[1]),
-    [':state', 'light-dark()', 'cap', 'scripting: enabled', '@starting-style', 'anchor-name'],
+    [
+      ':state',
+      'light-dark()',
+      'cap',
+      'style()',
+      'linear()',
+      'scripting: enabled',
+      '@starting-style',
+      'anchor-name',
+    ],
   );
 });
 
@@ -98,7 +108,8 @@ test(
     ...laptop,
     url: host(
       'no-popover.html',
-      '<tsunagu-demo lesson="playground" scenario="example"></tsunagu-demo>',
+      '<header style="position: fixed; z-index: 100; top: 0; width: 9px; height: 9px"></header>' +
+        '<tsunagu-demo lesson="playground" scenario="example"></tsunagu-demo>',
     ),
     setup: ({ page }) => page.addInitScript(() => delete HTMLElement.prototype.showPopover),
   },
@@ -108,5 +119,11 @@ test(
     await click(page, 'expand');
     const box = await page.locator('.workbench').boundingBox();
     assert.deepEqual(box, { x: 0, y: 0, ...page.viewportSize() });
+    const header = await page.locator('header').first().boundingBox();
+    const onTop = await page.evaluate(
+      ({ x, y }) => document.elementFromPoint(x, y).localName,
+      header,
+    );
+    assert.equal(onTop, 'tsunagu-demo');
   },
 );

@@ -13,13 +13,13 @@ export default defineConfig(
     'tests/hosts/chapter',
   ]),
   {
-    files: ['**/*.{js,mjs}'],
+    files: ['**/*.{js,mjs,cjs}'],
     ignores: exempt.exclude.map(path => path.replace('../../', '')),
     extends: [js.configs.recommended],
     // A test also has functions that it runs in a page.
     languageOptions: { globals: globals.browser },
   },
-  { files: ['**/*.mjs'], languageOptions: { globals: globals.node } },
+  { files: ['**/*.{mjs,cjs}'], languageOptions: { globals: globals.node } },
   // This is a check of the product rather than of the code's style, so no file is exempt.
   { files: ['web/**/*.js', 'diagnosis/page/**/*.js'], ...supportedScripts },
 );

@@ -35,12 +35,18 @@ function featuresOf(node) {
     features.push([`@${node.name}`, css['at-rules'][node.name]]);
     for (const [query, name] of node.params.matchAll(/(?<=\()([\w-]+)[^()]*/g))
       features.push([query, css['at-rules'][node.name]?.[name]]);
+    if (node.params.includes('style('))
+      features.push(['style()', css['at-rules'].container.style_queries_for_custom_properties]);
   }
   if (node.type === 'decl') {
     const property = css.properties[node.prop];
     features.push([node.prop, property]);
     for (const [, number, name, call] of node.value.matchAll(/(\d*)([a-z-][\w-]*)(\(?)/g)) {
-      if (call) features.push([`${name}()`, ...(cssTypes.get(name) ?? [])]);
+      if (call)
+        features.push([
+          `${name}()`,
+          ...(cssTypes.get(name) ?? cssTypes.get(`${name}-function`) ?? []),
+        ]);
       else if (number) features.push([name, css.types.length[name]]);
       else if (!OPTIONAL.includes(node.prop))
         features.push([`${node.prop}: ${name}`, property?.[name]]);

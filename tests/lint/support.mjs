@@ -14,8 +14,8 @@ const browsers = browserslist(null, { path: import.meta.dirname }).map(label => 
 });
 
 /**
- * Returns the browsers that lack a feature. A partial implementation counts as one, and so does a
- * feature that is missing from the data.
+ * Returns the browsers that lack a feature. A partial implementation counts as support, and a
+ * feature that is missing from the data is not reported.
  * @param {Identifier | undefined} feature
  * @returns {string[]}
  */

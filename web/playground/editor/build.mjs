@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const [here, directory] = [fileURLToPath(new URL('.', import.meta.url)), resolve(process.argv[2])];
+const browsers = readFileSync(join(here, '../../../.browserslistrc'), 'utf8');
 const { metafile } = await build({
   absWorkingDir: here,
   entryPoints: ['editor.js'],
@@ -12,6 +13,7 @@ const { metafile } = await build({
   bundle: true,
   minify: true,
   format: 'esm',
+  target: browsers.match(/^(safari|chrome|firefox) .+/gm).map(line => line.replace(' ', '')),
   metafile: true,
   banner: { js: '/*! Contains CodeMirror. See editor-licenses.txt. */' },
 });
