@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { demo, host, repoPath, site, test, volumesFigure } from './harness.mjs';
-import { laptop, lastOutput } from './playground.mjs';
+import { laptop, lastOutput, type } from './playground.mjs';
 
 const options = { ...laptop, permissions: ['clipboard-read', 'clipboard-write'] };
 const GAP = '<div style="height: 2000px"></div>';
@@ -89,7 +89,7 @@ test('each copy of a figure has its own hints, also after a reload', twins, asyn
 });
 
 test("a link overrides the author's state", twins, async ({ page, context }) => {
-  const [, state] = (await attach(page, 'a', 'node-a')).split(/[#&]/);
+  const [, state] = (await attach(page, 'a', 'node-a')).split('#');
   await page.goto(site().url + pageOf('state.html', demo(`id="a" state="${state}"`)));
   await visit(page, 'a');
   await volumesFigure(page).clickAction('detach');
@@ -103,6 +103,34 @@ test("a link overrides the author's state", twins, async ({ page, context }) => 
   const both = pageOf('both.html', demo(`id="a" state="${state}"`), demo('id="b"'));
   const third = await open(context, site().url + both + new URL(link).hash, 'b');
   assert.deepEqual(await attachedNodes(third, 'a'), ['node-a']);
+});
+
+/** A `setup` for a host that copies the state of each step into the element's attribute. */
+const repeatSteps = ({ page }) =>
+  page.addInitScript(() =>
+    addEventListener('tsunagu:step', ({ target, detail }) =>
+      target.setAttribute('state', detail.state),
+    ),
+  );
+
+test(
+  'a host that repeats the steps does not pass a link on',
+  { ...twins, setup: repeatSteps },
+  async ({ page }) => {
+    const [link] = (await attach(page, 'a', 'node-b')).split('&');
+    await page.goto(link);
+    await volumesFigure(page, '#a').clickOnNode('node-b', 'mount');
+    assert.deepEqual(await attachedNodes(page, 'b'), []);
+  },
+);
+
+test('an element that is added late takes over its link', twins, async ({ page, context }) => {
+  const { hash } = new URL(await attach(page, 'b', 'node-b'));
+  const other = await open(context, site().url + pageOf('late.html', demo('id="a"')) + hash, 'a');
+  assert.deepEqual(await attachedNodes(other, 'a'), ['node-b']);
+  await other.evaluate(html => document.body.insertAdjacentHTML('beforeend', html), demo('id="b"'));
+  assert.deepEqual(await attachedNodes(other, 'b'), ['node-b']);
+  assert.deepEqual(await attachedNodes(other, 'a'), []);
 });
 
 const playground = (id, challenge) =>
@@ -149,5 +177,19 @@ test(
     const element = await visit(page, 'any');
     await element.locator('.prompt textarea').pressSequentially('kubectl get pods\n');
     assert.match(await lastOutput(element), /db-0/);
+  },
+);
+
+test(
+  'a host that repeats the steps does not turn the work into that of a link',
+  { ...options, url: host('repeat.html', playground('a', 'example')), setup: repeatSteps },
+  async ({ page }) => {
+    await type(page, 'echo one');
+    await page.locator('#a').evaluate(element => (element.lang = 'ja'));
+    await page.locator('.workbench[lang="ja"]').waitFor();
+    await type(page, 'echo two');
+    await page.reload();
+    await visit(page, 'a');
+    assert.equal(await lastOutput(page), 'two\n');
   },
 );

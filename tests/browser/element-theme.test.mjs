@@ -63,6 +63,22 @@ test(
   },
 );
 
+test(
+  'the figure follows a switch that only uses CSS',
+  {
+    url: host(
+      'checkbox.html',
+      `<input type="checkbox">${demo()}`,
+      '<style>body:has(:checked){background:#111}</style>',
+    ),
+  },
+  async ({ page }) => {
+    await assertScheme(page, 'light');
+    await page.getByRole('checkbox').check();
+    await assertScheme(page, 'dark');
+  },
+);
+
 const [iframe] = readFileSync(repoPath('docs/embedding.md'), 'utf8').match(/^<iframe[^]*?(?=```)/m);
 
 for (const [scheme, style] of [
@@ -101,3 +117,14 @@ for (const [scheme, style] of [
       }
     },
   );
+
+test(
+  "the frame's URL sets only the element's own attributes",
+  { url: '/tsunagu/index.html?lesson=zones&onclick=alert(1)&style=color:red&theme=dark' },
+  async ({ page }) => {
+    const element = page.locator('tsunagu-demo');
+    assert.equal(await element.getAttribute('theme'), 'dark');
+    assert.equal(await element.getAttribute('onclick'), null);
+    assert.doesNotMatch(await element.getAttribute('style'), /red/);
+  },
+);

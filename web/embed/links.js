@@ -16,6 +16,12 @@
 export const demos = new Set();
 
 /**
+ * The elements to which the host has given a `state`, other than by repeating their step events.
+ * @type {WeakSet<Element>}
+ */
+export const withState = new WeakSet();
+
+/**
  * Returns the figure in a permalink, which starts with `v<version>.<figure>.`.
  * @type {(code: string) => string | undefined}
  */
@@ -98,6 +104,6 @@ export function currentLink(startOf) {
   const [code, number] = location.hash.slice(1).split('&');
   const groups = matches(code, startOf);
   const best = groups.find(group => group.length > 0) ?? [];
-  const first = best.find(demo => !demo.hasAttribute('state')) ?? best[0];
+  const first = best.find(demo => !withState.has(demo)) ?? best[0];
   return { code, demo: groups.flat()[parseInt(number) - 1] ?? first };
 }

@@ -16,6 +16,7 @@ import {
   fragmentOf,
   isToCustomChallenge,
   nameOfCopy,
+  withState,
 } from './links.js';
 import { reloadIfRedeployed } from './redeploy.js';
 import { followBackground } from './scheme.js';
@@ -119,7 +120,8 @@ class TsunaguDemo extends HTMLElement {
   #mount;
   #mountedBundle;
   #connection; // aborted when the element is disconnected
-  #link; // the last permalink in the host page's URL that was for this element
+  #link; // the last link in the host page's URL that was for this element: its `code` and `hash`
+  #state; // the `state` attribute, without the changes that only repeat a step event
   #shownState; // the permalink in the last step event
   #stopRecording; // set while the prerendered markup accepts input
 
@@ -156,7 +158,7 @@ class TsunaguDemo extends HTMLElement {
 
   /** Shows the prerendered markup, until the element approaches the viewport. */
   #prepare() {
-    this.#link = undefined;
+    this.#takeState();
     if (this.#root.querySelector('.prerendered')) this.#updateRecording();
     else this.#reset();
     viewportObserver.observe(this);
@@ -170,6 +172,11 @@ class TsunaguDemo extends HTMLElement {
     if (oldValue === newValue) return;
     // A link is for one figure and one challenge.
     if (['lesson', 'challenge', 'scenario'].includes(name)) this.#link = undefined;
+    if (name === 'state') {
+      // A host may copy each step's permalink into `state`, which must not restart the figure.
+      if (this.#mount && newValue === this.#shownState) return;
+      this.#takeState();
+    }
     if (!this.#mount) {
       if (!this.isConnected) return;
       // Upgrading an element reports each of its attributes as added, and must keep its markup.
@@ -177,19 +184,23 @@ class TsunaguDemo extends HTMLElement {
       if (name === 'lang') this.#loadPrerendered();
       else if (name !== 'controls') this.#reset();
       viewportObserver.observe(this); // the previous download may have failed
-      return;
-    }
-    // A link overrides `state` only until the host changes that.
-    if (name === 'state') this.#link = undefined;
-    if (this.#bundle === this.#mountedBundle) {
-      // A host may copy each step's permalink into `state`, which must not restart the figure.
-      if (name !== 'state' || newValue !== this.#shownState) this.#showFigure();
+    } else if (this.#bundle === this.#mountedBundle) {
+      this.#showFigure();
     } else {
       // The new figure is in another bundle, so start over as a newly connected element.
       this.#unmount();
       this.#root.replaceChildren();
       this.#prepare();
     }
+  }
+
+  /** Reads the `state` attribute. It overrides an earlier link, and a later link overrides it. */
+  #takeState() {
+    // An author may paste a link's whole fragment, with the number of an element.
+    this.#state = this.getAttribute('state')?.split('&')[0];
+    this.#link = undefined;
+    if (this.#state) withState.add(this);
+    else withState.delete(this);
   }
 
   /** Loads the WebAssembly and replaces the prerendered markup with the interactive figure. */
@@ -274,7 +285,16 @@ class TsunaguDemo extends HTMLElement {
   #openLink() {
     const { code, demo } = currentLink(startOf);
     if (demo !== this) return;
-    this.#link = code;
+    // Another element has taken the link if this one was not on the page yet.
+    for (const other of demos) {
+      const isUnused = [undefined, code].includes(other.#shownState);
+      if (other !== this && other.#link?.hash === location.hash && isUnused) other.#showLink();
+    }
+    this.#showLink({ code, hash: location.hash });
+  }
+
+  #showLink(link) {
+    this.#link = link;
     if (this.#mount) this.#showFigure();
     else this.#updateRecording();
   }
@@ -304,7 +324,7 @@ class TsunaguDemo extends HTMLElement {
       // The `lesson` attribute takes the name of a figure.
       lesson: this.getAttribute('lesson') ?? 'volumes',
       lang,
-      state: this.#link ?? this.getAttribute('state') ?? '',
+      state: this.#link?.code ?? this.#state ?? '',
       challenge: challengeOf(this),
       loadEditor,
       startEngine: this.#startEngine,
