@@ -7,7 +7,7 @@ import { laptop, lastOutput, type } from './playground.mjs';
 const EARLIER = 'assets-00000000';
 /** What GitHub Pages sends. */
 const headers = { 'cache-control': 'max-age=600' };
-const options = { ...laptop, allowedErrors: /404|ERR_ABORTED|Failed to fetch/ };
+const options = { ...laptop, allowedErrors: /404|HTML: |ERR_ABORTED|Failed to fetch/ };
 
 /** Serves a build as if it were an earlier one. Returns a function that deploys the real one. */
 function deployEarlier(t, build, at) {
@@ -31,17 +31,21 @@ const loadedBuilds = async page => {
   return [...new Set(urls.flatMap(url => url.match(/assets-\w+(?=\/)/) ?? []))];
 };
 
-test('scripts, modules and style sheets have no fixed path, unless it is documented', {}, () => {
-  const unhashed = build =>
-    globSync('**/*.{js,wasm,css}', { cwd: repoPath(`dist/${build}`), exclude: ['assets-*'] });
-  assert.deepEqual(unhashed('page'), []);
-  assert.deepEqual(
-    unhashed('embed')
-      .filter(file => !file.startsWith('styles/'))
-      .sort(),
-    ['tsunagu.js', 'vue.js'],
-  );
-});
+test(
+  'scripts, modules and style sheets have no fixed path, unless a host page names it',
+  {},
+  () => {
+    const unhashed = build =>
+      globSync('**/*.{js,wasm,css}', { cwd: repoPath(`dist/${build}`), exclude: ['assets-*'] });
+    assert.deepEqual(unhashed('page'), []);
+    assert.deepEqual(
+      unhashed('embed')
+        .filter(file => !file.startsWith('styles/'))
+        .sort(),
+      ['frame.js', 'tsunagu.js', 'vue.js'],
+    );
+  },
+);
 
 test(
   'a cached page of the site is reloaded by "Try again", and keeps the work',
@@ -89,5 +93,19 @@ test(
     await Promise.all([page.waitForEvent('load'), tryAgain(page)]);
     await ready(page);
     assert.deepEqual(await loadedBuilds(page), [assetsOf('embed')]);
+  },
+);
+
+test(
+  'a host that answers a missing engine with its front page gets a reload too',
+  options,
+  async ({ page }) => {
+    const frontPage = route => route.fulfill({ contentType: 'text/html', body: '<p>Home</p>' });
+    // The download, and then the check for a redeploy.
+    await page.route(/engine-worker_bg/, frontPage, { times: 2 });
+    await page.goto(`${site().url}/page/en/playground/example.html`);
+    await Promise.all([page.waitForEvent('load'), tryAgain(page)]);
+    await ready(page);
+    assert.equal(await type(page, 'echo works'), 'works\n');
   },
 );

@@ -14,9 +14,12 @@ onmessage = ({ data: wasm }) => {
   wasm_bindgen({ module_or_path: wasm.arrayBuffer() }).then(() => true, String).then(postMessage);
 };`;
 
-async function download(url, onBytes) {
-  const response = await fetch(url);
+async function download(url, signal, onBytes) {
+  const response = await fetch(url, { signal });
   if (!response.ok) throw new Error(`${response.status}: ${url}`);
+  // Some hosts answer a request for a missing file with their front page.
+  if (response.headers.get('content-type')?.startsWith('text/html'))
+    throw new Error(`HTML: ${url}`);
   const transform = (chunk, stream) => {
     onBytes?.(chunk.length);
     stream.enqueue(chunk);
@@ -41,7 +44,12 @@ export function downloadEngine([script, wasm], size, root) {
       root.querySelector('.engine-download progress')?.setAttribute('value', received / size);
   };
   waiting.add(root);
-  engineFiles ??= Promise.all([download(script), download(wasm, showProgress)]).catch(error => {
+  const both = new AbortController();
+  engineFiles ??= Promise.all([
+    download(script, both.signal),
+    download(wasm, both.signal, showProgress),
+  ]).catch(error => {
+    both.abort();
     engineFiles = undefined;
     throw error;
   });

@@ -205,7 +205,7 @@ pub struct FigureViewProps {
     /// Whether to show the undo, redo and permalink controls. See [`FigureProps::full`].
     #[prop_or(true)]
     pub full: bool,
-    /// Tells this copy of the figure from the others on its origin, which have their own hints.
+    /// Identifies this copy of the figure on its origin. Each copy has its own hints.
     #[prop_or_default]
     pub copy: AttrValue,
     /// Called with each [`FigureEvent`] that the figure reports.

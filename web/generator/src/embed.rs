@@ -1,7 +1,7 @@
 //! Everything in the embed.
 //!
 //! A host page should download only the figure that it shows, so each figure and each bundle has
-//! files of its own. Only the files that an author names have fixed paths. `tsunagu.js` loads all
+//! files of its own. The files that a host page names have fixed paths. `tsunagu.js` loads all
 //! others from `assets-HASH/`, so whichever version of it a browser has cached gets its own files.
 //!
 //! | File | Contents | Loaded by |
@@ -29,15 +29,15 @@ use tsunagu_ui::components::Prerendered;
 use yew::html;
 
 /// The files that are copied from `web/embed` as they are.
-const PUBLIC_FILES: [&str; 4] = ["tsunagu.d.ts", "vue.js", "vue.d.ts", "package.json"];
-/// The scripts in `web/embed` that `tsunagu.js` and `index.html` load.
-const SCRIPTS: [&str; 5] = [
-    "early-input.js",
+const PUBLIC_FILES: [&str; 5] = [
+    "tsunagu.d.ts",
+    "vue.js",
+    "vue.d.ts",
     "frame.js",
-    "links.js",
-    "redeploy.js",
-    "scheme.js",
+    "package.json",
 ];
+/// The scripts in `web/embed` that `tsunagu.js` imports.
+const SCRIPTS: [&str; 4] = ["early-input.js", "links.js", "redeploy.js", "scheme.js"];
 
 /// The name of the playground, both as a figure and as a bundle.
 const PLAYGROUND: &str = "playground";

@@ -3,10 +3,10 @@
 //! Every action goes through the reducer in `state`, which saves the work in `storage` and returns
 //! other effects. `store` carries them out, and `workbench` renders the state.
 //!
-//! On the site, the prerendered first screen stays until the challenge has opened. For that, any but
-//! the introduction needs the engine, which downloads after this module. Input to that screen is recorded, and is replayed on whatever then
-//! opens. Since that may be saved work or a link, the prerendered screen has no controls that
-//! rewind.
+//! The prerendered first screen stays until the challenge has opened. Except for the introduction,
+//! that needs the engine, which downloads after this module. Input to that screen is recorded, and
+//! is replayed on whatever then opens. Since that may be saved work or a link, the prerendered
+//! screen has no controls that rewind.
 
 mod answer;
 mod backup;

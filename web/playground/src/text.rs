@@ -180,7 +180,7 @@ tsunagu_i18n::texts! {
         LongAnswer:
             "診断結果が長すぎて表示できない。オブジェクトを 1 つ指定しよう。",
             "The diagnosis is too long to show. Ask about one object.";
-        DiagnosisFailed: "診断を読み込めなかった。もう一度実行しよう。", "The diagnosis could not be loaded. Run the command again.";
+        DiagnosisFailed: "診断を読み込めなかった。もう一度実行するか、ページを再読み込みしよう。", "The diagnosis could not be loaded. Run the command again, or reload the page.";
         NoDiagnosis: "kubectl why は Tsunagu のサイトでだけ使える。", "kubectl why is available only on the Tsunagu site.";
         Continue: "確認した。次へ", "Done, continue";
 

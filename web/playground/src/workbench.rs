@@ -8,7 +8,7 @@ use crate::headline::Headline;
 use crate::host::outcome;
 use crate::panels::{ConfirmReset, Share};
 use crate::picture::Picture;
-use crate::state::{Action, Pane, Panel, Playback};
+use crate::state::{Action, Pane, Panel, Playback, State};
 use crate::task::Task;
 use crate::terminal::{Terminal, Transcript};
 use crate::text::Text;
@@ -55,7 +55,7 @@ pub(crate) fn Workbench(pane: &PaneProps) -> Html {
             >
                 <div class="notices" role="alert">{ notices(pane) }</div>
                 { body }
-                if state.awaits_download() { { download_progress(state.props.lang) } }
+                if state.awaits_download() { { download_progress(state) } }
                 <Announcer text={state.announcement()} />
             </div>
         </div>
@@ -63,10 +63,10 @@ pub(crate) fn Workbench(pane: &PaneProps) -> Html {
 }
 
 /// Renders the progress of the engine's download. `engine.js` sets the value of the bar.
-fn download_progress(lang: Lang) -> Html {
-    let label = Text::Downloading.text(lang);
+fn download_progress(state: &State) -> Html {
+    let label = state.text(Text::Downloading);
     html! {
-        <div class="engine-download">
+        <div class={classes!("engine-download", (!state.is_open).then_some("on-empty-screen"))}>
             <span aria-hidden="true">{ label }</span><progress aria-label={label} />
         </div>
     }
@@ -128,9 +128,14 @@ fn header(
         .target
         .is_shared()
         .then(|| state.text(Text::ByOtherMark));
+    // During the engine's download, only the list knows the title.
+    let title = match listing.filter(|_| state.awaits_download()) {
+        Some(listing) => &listing.title,
+        None => &state.task.title,
+    };
     let title = match listing.and_then(|listing| listing.number) {
-        Some(number) => format!("{number}.\u{a0}{}", state.task.title),
-        None => state.task.title.clone(),
+        Some(number) => format!("{number}.\u{a0}{title}"),
+        None => title.clone(),
     };
     let title = saved::numbered(title, &state.record.key);
     html! {
@@ -245,7 +250,7 @@ fn notices(
 }
 
 /// Returns whether an embed fills the window. It is then in the top layer, which is above the host's
-/// own header and sidebar, whatever their styles.
+/// own header and sidebar, whatever their styles, except in Safari 16.
 #[hook]
 fn use_expansion(root: &NodeRef) -> UseStateHandle<bool> {
     let is_expanded = use_state(|| false);

@@ -6,7 +6,7 @@ use js_sys::{Function, Reflect};
 use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
-/// A context that turns a permalink code into the URL fragment that opens it in this very element,
+/// A context that turns a permalink code into the URL fragment that opens it in this element,
 /// on a page that may have several.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Addressing(Callback<String, String>);

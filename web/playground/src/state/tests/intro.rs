@@ -18,6 +18,10 @@ fn open() -> Page {
     page
 }
 
+fn shown(page: &Page) -> serde_json::Value {
+    serde_json::json!(*page.state.view)
+}
+
 #[test]
 fn it_is_answered_without_the_engine_and_as_the_engine_would() {
     let (mut early, mut late) = (open(), Page::open("", FakeBrowser::default()));
@@ -25,7 +29,7 @@ fn it_is_answered_without_the_engine_and_as_the_engine_would() {
     for change in [Change::MakeMistake, Change::UndoLoss] {
         early.dispatch(Action::Change(change.clone()));
         late.dispatch(Action::Change(change));
-        assert!(early.state.view == late.state.view);
+        assert_eq!(shown(&early), shown(&late));
         assert!(early.state.playback == late.state.playback);
     }
     assert!(early.state.queue.engine == Engine::Loading);
@@ -45,5 +49,5 @@ fn the_engine_catches_up_before_it_answers_another_request() {
     }
     early.dispatch(Action::Engine(Signal::Started));
     assert_eq!(early.state.error, None);
-    assert!(early.state.view == late.state.view);
+    assert_eq!(shown(&early), shown(&late));
 }
