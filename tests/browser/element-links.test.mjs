@@ -124,6 +124,17 @@ test(
   },
 );
 
+test(
+  'a repeated step does not override a new lesson',
+  { ...twins, setup: repeatSteps },
+  async ({ page }) => {
+    await attach(page, 'a', 'node-b');
+    await page.locator('#a').evaluate(element => element.setAttribute('lesson', 'quorum'));
+    await visit(page, 'a');
+    assert.equal(await page.locator('#a [data-figure]').getAttribute('data-figure'), 'quorum');
+  },
+);
+
 test('an element that is added late takes over its link', twins, async ({ page, context }) => {
   const { hash } = new URL(await attach(page, 'b', 'node-b'));
   const other = await open(context, site().url + pageOf('late.html', demo('id="a"')) + hash, 'a');
@@ -187,6 +198,12 @@ test(
     await type(page, 'echo one');
     await page.locator('#a').evaluate(element => (element.lang = 'ja'));
     await page.locator('.workbench[lang="ja"]').waitFor();
+    await page.locator('#a').evaluate(async element => {
+      element.remove();
+      await new Promise(resolve => setTimeout(resolve));
+      document.body.append(element);
+    });
+    await visit(page, 'a');
     await type(page, 'echo two');
     await page.reload();
     await visit(page, 'a');

@@ -1,5 +1,7 @@
 // Shows one figure in an iframe (index.html?lesson=volumes&lang=ja) and reports its height to the
 // parent page.
+import './tsunagu.js?assets-HASH';
+
 const demo = document.createElement('tsunagu-demo');
 // Anybody can write the URL, and another attribute such as `onclick` would run their script.
 const ATTRIBUTES = ['lesson', 'challenge', 'scenario', 'lang', 'theme', 'state', 'controls'];

@@ -70,6 +70,9 @@ const engineUrls = [
 /** The `StartOf` of `links.js`, as far as it is known. */
 const startOf = challenge => bundles.playground.module?.startOf(challenge) ?? challenge;
 
+/** Returns the code in `state`. An author may have pasted the number of an element with it. */
+const stateOf = demo => demo.getAttribute('state')?.split('&')[0];
+
 /** Downloads and instantiates a bundle once, and returns its exports. A failure can be retried. */
 async function load(bundle) {
   // Both downloads start at once, which saves a round trip.
@@ -151,6 +154,9 @@ class TsunaguDemo extends HTMLElement {
       viewportObserver.unobserve(this);
       demos.delete(this);
       this.#connection.abort();
+      // If it is added again, a figure resumes from a repeated step, and the playground from its
+      // saved work.
+      if (this.#bundle !== bundles.playground) this.#state = stateOf(this);
       this.#root.replaceChildren();
       this.#unmount();
     });
@@ -158,7 +164,7 @@ class TsunaguDemo extends HTMLElement {
 
   /** Shows the prerendered markup, until the element approaches the viewport. */
   #prepare() {
-    this.#takeState();
+    this.#link = undefined;
     if (this.#root.querySelector('.prerendered')) this.#updateRecording();
     else this.#reset();
     viewportObserver.observe(this);
@@ -196,8 +202,7 @@ class TsunaguDemo extends HTMLElement {
 
   /** Reads the `state` attribute. It overrides an earlier link, and a later link overrides it. */
   #takeState() {
-    // An author may paste a link's whole fragment, with the number of an element.
-    this.#state = this.getAttribute('state')?.split('&')[0];
+    this.#state = stateOf(this);
     this.#link = undefined;
     if (this.#state) withState.add(this);
     else withState.delete(this);

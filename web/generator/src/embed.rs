@@ -29,13 +29,7 @@ use tsunagu_ui::components::Prerendered;
 use yew::html;
 
 /// The files that are copied from `web/embed` as they are.
-const PUBLIC_FILES: [&str; 5] = [
-    "tsunagu.d.ts",
-    "vue.js",
-    "vue.d.ts",
-    "frame.js",
-    "package.json",
-];
+const PUBLIC_FILES: [&str; 4] = ["tsunagu.d.ts", "vue.js", "vue.d.ts", "package.json"];
 /// The scripts in `web/embed` that `tsunagu.js` imports.
 const SCRIPTS: [&str; 4] = ["early-input.js", "links.js", "redeploy.js", "scheme.js"];
 
@@ -77,8 +71,12 @@ pub(crate) fn build(profile: &str, output: &Output) -> Result<()> {
         "tsunagu.js",
         include_str!("../../embed/tsunagu.js").replace("'./", &format!("'./{assets}/")),
     )?;
-    let frame = include_str!("../../embed/index.html");
-    output.write("index.html", frame.replace("assets-HASH", &assets))?;
+    for (name, text) in [
+        ("index.html", include_str!("../../embed/index.html")),
+        ("frame.js", include_str!("../../embed/frame.js")),
+    ] {
+        output.write(name, text.replace("assets-HASH", &assets))?;
+    }
     for (bundle, own) in styles() {
         let all = for_shadow_root(&(stylesheet(&[]) + own));
         output.write(&format!("styles/{bundle}.css"), all)?;
