@@ -154,7 +154,7 @@ mod tests {
     fn every_rule_page_shows_its_causes_and_risks_and_links_to_its_lesson() {
         for page in pages() {
             let Some(rule) = page.rule else { continue };
-            let html = render(html! { <ReferencePage ..page /> });
+            let html = render(view(page, "assets"));
             let rules = Vec::from_iter(catalog().causes(rule).chain([rule]));
             let fixes = rules
                 .iter()

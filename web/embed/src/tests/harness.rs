@@ -34,7 +34,7 @@ impl MountedFigure {
         let attributes = JSON::parse(&attributes).expect("valid JSON");
         let mut mount = Mount::new(node);
         mount
-            .show(attributes, Function::new_no_args(""))
+            .show(attributes, Function::new_no_args(""), None)
             .expect("valid attributes");
         wait_for_render().await;
         let figure = MountedFigure { mount };
