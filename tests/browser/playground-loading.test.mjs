@@ -81,11 +81,11 @@ for (const [name, intro, deadNode] of [
 
   test(`${name}: a bar shows how much of the engine has arrived`, laptop, async ({ page, t }) => {
     const [build, root] = name === 'site' ? ['page', '/page'] : ['embed', '/tsunagu'];
-    const path = `${assetsOf(build)}/engine-worker_bg.wasm`;
-    const engine = readFileSync(repoPath(`dist/${build}/${path}`));
+    const prefix = `${assetsOf(build)}/engine-worker_`;
+    const engine = readFileSync(repoPath(`dist/${build}/${prefix}bg.wasm`));
     const { promise: until, resolve: release } = Promise.withResolvers();
     const pause = { before: engine.subarray(engine.length / 2), until };
-    mounts.unshift({ at: `${root}/${path}`, from: { 'index.html': engine }, pause });
+    mounts.unshift({ at: `${root}/${prefix}`, from: { 'bg.wasm': engine }, pause });
     t.after(() => mounts.shift());
     await page.goto(site().url + deadNode);
     await page.locator('progress[value^="0.49"], progress[value="0.5"]').waitFor();
