@@ -151,7 +151,7 @@ nodeTest('every rule has a page in both languages', () => {
 
 nodeTest('of all scripts and modules, only the diagnosis worker contains the catalog', () => {
   const files = ['dist/page', 'dist/embed'].flatMap(folder =>
-    readdirSync(repoPath(folder))
+    readdirSync(repoPath(folder), { recursive: true })
       .filter(name => /\.(js|wasm)$/.test(name))
       .map(name => `${folder}/${name}`),
   );
