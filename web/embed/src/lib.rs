@@ -75,7 +75,7 @@ impl Mount {
     }
 
     /// Renders a figure, or updates the attributes of the current one. `on_event` is called with
-    /// each [`FigureEvent`], and `fragment_of` is as for [`Addressing::with`].
+    /// each [`FigureEvent`], and `fragment_of` is the function of an [`Addressing`].
     ///
     /// # Errors
     /// Returns an error if an attribute is missing or has the wrong type.
@@ -111,7 +111,7 @@ impl Mount {
             on_link: Callback::noop(),
         };
         self.app.update(RootProps {
-            figure: Some((figure, Addressing::with(fragment_of))),
+            figure: Some((figure, Addressing(fragment_of))),
         });
         Ok(())
     }

@@ -33,14 +33,13 @@ mod work;
 mod workbench;
 mod worker;
 
-pub use state::IntroReplies;
 pub use target::start_of;
 
 use js_sys::Function;
 use state::{Action, Playback, State};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_protocol::{Task, Update, View};
+use tsunagu_protocol::{Reply, Task, Update, View};
 use tsunagu_ui::clipboard::Addressing;
 use tsunagu_ui::components::Prerendered;
 use web_sys::{Element, HtmlTextAreaElement};
@@ -87,12 +86,13 @@ pub struct PlaygroundProps {
     /// when prerendering.
     #[prop_or_default]
     pub start_engine: Option<Function>,
-    /// What answers the introduction while the engine downloads.
+    /// The engine's replies to [`tsunagu_protocol::intro_requests`], in the display language. Without
+    /// them, the introduction waits for the engine.
     #[prop_or_default]
-    pub intro_replies: IntroReplies,
-    /// See [`Addressing::with`].
+    pub intro_replies: ByAddress<Vec<Reply>>,
+    /// How links name the element that contains the playground.
     #[prop_or_default]
-    pub fragment_of: Option<Function>,
+    pub addressing: Addressing,
     /// Whether the playground fills a page of the site, whose URL fragment selects the challenge.
     #[prop_or_default]
     pub is_page: bool,
@@ -119,8 +119,7 @@ pub fn Playground(props: &PlaygroundProps) -> Html {
     host::use_address(&pane.state);
     host::use_events(&pane.state);
     steps::use_playback(&pane);
-    let addressing = use_memo(props.fragment_of.clone(), |it| Addressing::with(it.clone()));
-    let context = Addressing::clone(&addressing);
+    let context = props.addressing.clone();
     html! { <ContextProvider<Addressing> {context}><Workbench ..pane /></ContextProvider<Addressing>> }
 }
 
@@ -185,7 +184,8 @@ pub fn prerender(props: &PlaygroundProps, opened: Option<(Task, Update)>) -> Htm
 }
 
 /// A property that is compared by its address.
-struct ByAddress<T>(Rc<T>);
+#[derive(Default)]
+pub struct ByAddress<T>(pub Rc<T>);
 
 impl<T> Clone for ByAddress<T> {
     fn clone(&self) -> ByAddress<T> {

@@ -4,7 +4,8 @@
 use gloo::worker::{Codec, Postcard};
 use js_sys::{Function, JSON, Reflect};
 use tsunagu_i18n::Lang;
-use tsunagu_playground_page::{IntroReplies, Playground, PlaygroundProps};
+use tsunagu_playground_page::{ByAddress, Playground, PlaygroundProps};
+use tsunagu_ui::clipboard::Addressing;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::{AppHandle, Callback, Renderer};
@@ -45,8 +46,8 @@ impl Mount {
             diagnose: get("diagnose").dyn_into().ok(),
             load_editor: get("loadEditor").dyn_into().ok(),
             start_engine: get("startEngine").dyn_into().ok(),
-            intro_replies: IntroReplies(intro_replies.map(Postcard::decode).unwrap_or_default()),
-            fragment_of,
+            intro_replies: ByAddress(intro_replies.map(Postcard::decode).unwrap_or_default()),
+            addressing: Addressing(fragment_of),
             is_page: get("isPage") == true,
             on_event: Callback::from(move |event: String| {
                 // The browser already reports exceptions thrown by a listener.

@@ -41,7 +41,7 @@ pub(crate) fn Share(
         steps: &shared.steps,
         digest: &shared.digest,
     };
-    let url = clipboard::use_link_to().emit(link.to_string());
+    let url = clipboard::use_addressing().link_to(&link.to_string());
     let is_challenge = shared.challenge.is_some() && link.steps.is_empty();
     let too_long = if is_challenge {
         Text::ChallengeTooLong

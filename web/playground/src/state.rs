@@ -17,7 +17,6 @@ mod signals;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-pub use intro::IntroReplies;
 pub(crate) use playback::{Playback, Position};
 pub(crate) use queue::Engine;
 pub(crate) use signals::Signal;
@@ -132,7 +131,7 @@ pub(crate) struct State {
     pub(crate) has_other_records: bool,
     /// Whether the last replay only follows another tab or embed.
     is_following: bool,
-    /// How many requests of this session the [`IntroReplies`] have answered, instead of the engine.
+    /// How many requests of this session [`State::answer_intro`] has answered for the engine.
     intro_position: usize,
 }
 

@@ -6,31 +6,24 @@ use js_sys::{Function, Reflect};
 use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
-/// A context that turns a permalink code into the URL fragment that opens it in this element,
-/// on a page that may have several.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Addressing(Callback<String, String>);
+/// A context with the custom element's function from a permalink code to the URL fragment that
+/// opens it in this element, on a page that may have several. Without one, the fragment is the code.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Addressing(pub Option<Function>);
 
 impl Addressing {
-    /// Uses a function that the custom element supplies. Without one, the fragment is the code.
+    /// Returns the URL that the reader can share for a permalink code.
     #[must_use]
-    pub fn with(function: Option<Function>) -> Addressing {
-        Addressing(Callback::from(move |code: String| {
-            let call = |it: &Function| it.call1(&JsValue::NULL, &code.as_str().into()).ok();
-            let fragment = function.as_ref().and_then(call);
-            fragment.and_then(|it| it.as_string()).unwrap_or(code)
-        }))
+    pub fn link_to(&self, code: &str) -> String {
+        let call = |it: &Function| it.call1(&JsValue::NULL, &code.into()).ok()?.as_string();
+        link_to(self.0.as_ref().and_then(call).as_deref().unwrap_or(code))
     }
 }
 
-/// Returns a function from a permalink code to the URL that the reader can share.
+/// Returns the [`Addressing`] of the surrounding element, if there is one.
 #[hook]
-pub fn use_link_to() -> Callback<String, String> {
-    let addressing = use_context::<Addressing>();
-    Callback::from(move |code: String| match &addressing {
-        Some(Addressing(fragment)) => link_to(&fragment.emit(code)),
-        None => link_to(&code),
-    })
+pub fn use_addressing() -> Addressing {
+    use_context().unwrap_or_default()
 }
 
 /// Returns the URL of this page with a permalink code as its fragment.

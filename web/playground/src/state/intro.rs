@@ -3,19 +3,7 @@
 
 use super::{Context, Engine, State};
 use std::mem::take;
-use std::rc::Rc;
-use tsunagu_protocol::{Reply, Request, intro_requests};
-
-/// The engine's replies to [`intro_requests`], in the display language. Without them, the engine
-/// answers the introduction too.
-#[derive(Clone, Default)]
-pub struct IntroReplies(pub Rc<[Reply]>);
-
-impl PartialEq for IntroReplies {
-    fn eq(&self, other: &IntroReplies) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
+use tsunagu_protocol::{Request, intro_requests};
 
 impl State {
     /// Answers the first requests in the queue, for as long as they follow the introduction.
@@ -28,7 +16,7 @@ impl State {
             }
             let position = take(&mut self.intro_position);
             let is_next = intro_requests(self.props.lang.tag()).get(position) == Some(request);
-            let reply = self.props.intro_replies.0.get(position).filter(|_| is_next);
+            let reply = self.props.intro_replies.get(position).filter(|_| is_next);
             let Some(reply) = reply.cloned() else {
                 if position > 0 {
                     // The engine has not seen the session so far.

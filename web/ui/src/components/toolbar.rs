@@ -72,12 +72,13 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         onreset,
         onlink,
     } = props.clone();
-    let (copied, link_to) = (use_state(|| None), clipboard::use_link_to());
+    let copied = use_state(|| None);
+    let addressing = clipboard::use_addressing();
     let oncopy = {
         let (copied, code) = (copied.clone(), code.clone());
         Callback::from(move |()| {
             let code = hold.as_ref().map_or(code.clone(), |hold| hold.emit(()));
-            let (copied, url) = (copied.clone(), link_to.emit(code.to_string()));
+            let (copied, url) = (copied.clone(), addressing.link_to(&code));
             spawn_local(async move {
                 let is_copied = clipboard::write(&url).await;
                 copied.set(Some(if is_copied {

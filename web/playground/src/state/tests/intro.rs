@@ -1,11 +1,12 @@
 //! The introduction, with the replies that the generator computes.
 
 use super::*;
+use crate::ByAddress;
 
 /// Opens the introduction. The engine has been asked for, but has not arrived.
 fn open() -> Page {
     let props = PlaygroundProps {
-        intro_replies: IntroReplies(tsunagu_engine::intro_replies(Lang::En).into()),
+        intro_replies: ByAddress(tsunagu_engine::intro_replies(Lang::En).into()),
         ..props("")
     };
     let mut page = Page {
