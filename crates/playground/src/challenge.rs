@@ -1,6 +1,7 @@
 //! Exercises, which are data files, and the check of their goals. See `docs/challenges.md`.
 
 mod checks;
+pub(crate) mod copies;
 pub(crate) mod data;
 pub(crate) mod loss;
 mod prose;
@@ -11,6 +12,7 @@ pub use checks::{Check, Trap};
 pub use prose::Prose;
 pub use script::{ControlKey, ScriptStep};
 
+use crate::cluster::Cluster;
 use crate::notes::Notes;
 use crate::placement::Placement;
 use crate::scenario::Scenario;
@@ -196,8 +198,17 @@ impl Challenge {
     /// placement is not valid or lacks a domain named in [`Challenge::switches`], or if the setup
     /// has not written a file of [`Challenge::data`].
     pub fn start(&self, lang: Lang) -> Result<Terminal, String> {
+        self.start_observed(lang, |_| {})
+    }
+
+    /// Like [`Challenge::start`], but calls `observe` with the cluster after each step.
+    pub(crate) fn start_observed(
+        &self,
+        lang: Lang,
+        observe: impl FnMut(&Cluster),
+    ) -> Result<Terminal, String> {
         let mut terminal = self.create_terminal(lang)?;
-        self.run_setup(&mut terminal)?;
+        self.run_setup(&mut terminal, observe)?;
 
         for name in &self.data {
             if data::originals(&terminal.cluster, name).is_empty() {
@@ -291,13 +302,18 @@ impl Challenge {
         Ok(terminal)
     }
 
-    fn run_setup(&self, terminal: &mut Terminal) -> Result<(), String> {
+    fn run_setup(
+        &self,
+        terminal: &mut Terminal,
+        mut observe: impl FnMut(&Cluster),
+    ) -> Result<(), String> {
         for step in &self.setup {
             let input = step.input();
             let output = terminal.perform(&input);
             if !step.allows(output.status) {
                 return Err(format!("setup: {}\n{}", input.line(), output.text));
             }
+            observe(&terminal.cluster);
         }
         if terminal.is_idle() {
             // The setup would give the answer away.

@@ -7,6 +7,7 @@
 mod digest;
 mod draft;
 mod encoding;
+mod intact;
 mod lost_files;
 mod progress;
 mod proposal;
@@ -28,6 +29,8 @@ use tsunagu_model::time::Millis;
 #[derive(Clone)]
 pub struct Session {
     challenge: Rc<Challenge>,
+    /// The cluster after each step of the setup.
+    setup_states: Rc<[Cluster]>,
     /// The state at the end of the setup.
     start: Rc<Terminal>,
     /// All entries, including those that are undone.
@@ -77,8 +80,12 @@ impl Session {
     /// As for [`Challenge::parse`] and [`Challenge::start`].
     pub fn start(source: &str, lang: Lang) -> Result<Session, String> {
         let challenge = Challenge::parse(source)?;
-        let start = challenge.start(lang)?;
-        Ok(Session::new(challenge, start))
+        let mut states = Vec::new();
+        let start = challenge.start_observed(lang, |cluster| states.push(cluster.clone()))?;
+        Ok(Session {
+            setup_states: states.into(),
+            ..Session::new(challenge, start)
+        })
     }
 
     /// Starts in the given state, without running the challenge's setup.
@@ -87,6 +94,7 @@ impl Session {
         let start = Rc::new(start);
         Session {
             challenge: Rc::new(challenge),
+            setup_states: Rc::default(),
             entries: Vec::new(),
             end: start.cluster.now(),
             position: 0,

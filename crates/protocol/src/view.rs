@@ -196,6 +196,9 @@ pub struct Progress {
     /// If every check passes, but only through a workaround that the challenge lists as a trap, the
     /// text that says what is wrong with the workaround.
     pub trap: Option<String>,
+    /// Whether the challenge is solved, and everything that was written in the cluster since the
+    /// start of its setup still exists. A challenge can be solved without that.
+    pub is_data_intact: bool,
 }
 
 impl Progress {

@@ -71,11 +71,7 @@ pub(crate) fn message(state: &State) -> Option<Message<'_>> {
             )),
         )
     } else {
-        (
-            Text::Solved,
-            state.text(achievement(state)),
-            next_challenge(state),
-        )
+        (Text::Solved, achievement(state), next_challenge(state))
     };
     let title = state.text(title);
     Some(Message {
@@ -106,11 +102,15 @@ fn intro_message(state: &State) -> Message<'_> {
     }
 }
 
-/// The steps of a guided challenge, and those in somebody's link, count as hints.
-fn achievement(state: &State) -> Text {
-    match state.work.used_hints || state.task.is_guided || !state.target.steps.is_empty() {
-        true => Text::NoLoss,
-        false => Text::NoLossNoHints,
+/// Says what was good about a solution, if anything. The steps of a guided challenge, and those in
+/// somebody's link, count as hints.
+fn achievement(state: &State) -> &'static str {
+    let had_help = state.work.used_hints || state.task.is_guided || !state.target.steps.is_empty();
+    match (state.progress().is_data_intact, had_help) {
+        (true, true) => state.text(Text::NoLoss),
+        (true, false) => state.text(Text::NoLossNoHints),
+        (false, false) => state.text(Text::NoHints),
+        (false, true) => "",
     }
 }
 

@@ -134,6 +134,7 @@ tsunagu_i18n::texts! {
         Solved: "解決した", "Solved";
         NoLoss: "データは無事だ。", "No data lost.";
         NoLossNoHints: "データは無事、ヒントなし。", "No data lost, no hints.";
+        NoHints: "ヒントなし。", "No hints used.";
         Lost: "データが失われた", "Data was lost";
         Trapped: "動いたが、まだ解決ではない", "It works, but is not solved";
         NextChallenge: "次のチャレンジ", "Next challenge";

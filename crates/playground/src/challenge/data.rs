@@ -1,4 +1,4 @@
-//! Searches the disks of a cluster for the files that matter, and for copies of them.
+//! Searches the disks of a cluster for the files that matter.
 //!
 //! A challenge names its data without directories, because a solution may move it anywhere.
 
@@ -6,12 +6,8 @@ use crate::cluster::Cluster;
 use crate::limits;
 use crate::placement::WORKSTATION;
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
-use tsunagu_databases::{has_rows, last_rows};
-use tsunagu_shell::{Data, Inode, decompressed};
-
-/// A file with fewer bytes than this can be inside another one by chance.
-const DISTINCTIVE_BYTES: u64 = 16;
+use tsunagu_databases::has_rows;
+use tsunagu_shell::{Data, Inode};
 
 /// Returns the name and the contents of the file that best represents a directory tree: the largest
 /// table of a database, or else the largest file.
@@ -28,20 +24,6 @@ pub(crate) fn originals<'a>(cluster: &'a Cluster, name: &str) -> Vec<&'a Data> {
         .filter(|(disk_name, _)| ***disk_name != *WORKSTATION)
         .flat_map(|(_, disk)| files_named(disk.get("/"), name))
         .collect()
-}
-
-/// Returns whether any disk that is not corrupt has a copy of `original`: a file that starts with
-/// its bytes, or that contains them as a tar archive does.
-pub(crate) fn has_copy(cluster: &Cluster, original: &Data) -> bool {
-    let disks = cluster.runtime.intact_disks(cluster.world());
-    let roots = disks.flat_map(|disk| disk.get("/"));
-    let files: Vec<_> = roots.flat_map(Inode::files).collect();
-    if files.iter().any(|(_, file)| starts_with(file, original)) {
-        return true;
-    }
-
-    let mut texts = files.iter().filter_map(|(_, file)| unpacked(file));
-    original.len() >= DISTINCTIVE_BYTES && texts.any(|text| is_in(original, &text))
 }
 
 /// Returns a path without its directories.
@@ -73,39 +55,7 @@ pub(crate) fn valuable_files(root: &Inode) -> Vec<(String, &Data)> {
         .collect()
 }
 
-/// Returns whether `original` is a database table that still exists in an updated form: a table
-/// with this name has at least as many rows, and shares a row with `original`.
-pub(super) fn is_updated_table(cluster: &Cluster, name: &str, original: &Data) -> bool {
-    let old_rows = rows(original);
-    let disks = cluster.runtime.intact_disks(cluster.world());
-    disks
-        .flat_map(|disk| files_named(disk.get("/"), name))
-        .map(rows)
-        .any(|new_rows| new_rows.len() >= old_rows.len() && !new_rows.is_disjoint(&old_rows))
-}
-
 /// Returns whether `text` contains the entire contents of `file`.
 pub(super) fn is_in(file: &Data, text: &str) -> bool {
     file.len() <= text.len() as u64 && file.text().is_ok_and(|contents| text.contains(&contents))
-}
-
-/// Returns the distinct rows of a table. Any other file has none.
-fn rows(table: &Data) -> BTreeSet<String> {
-    last_rows(table, usize::MAX).into_iter().flatten().collect()
-}
-
-fn starts_with(file: &Data, original: &Data) -> bool {
-    let start = file.slice(0, original.len());
-    // A file that is too large to read is equal only to an exact copy.
-    if start == *original {
-        return true;
-    }
-    start.len() == original.len()
-        && matches!((start.bytes(), original.bytes()), (Ok(own), Ok(wanted)) if own == wanted)
-}
-
-/// Returns the start of a file, without the compression of `tar -z`.
-fn unpacked(file: &Data) -> Option<String> {
-    let start = file.slice(0, limits::TEXT_BYTES as u64);
-    decompressed(start).ok()?.text().ok()
 }

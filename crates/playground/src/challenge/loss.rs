@@ -1,7 +1,8 @@
 //! Describes which data has been lost, and how. In a challenge, this covers the files listed in its
 //! `data`. In free play, it covers any file whose PV or snapshot has been destroyed.
 
-use super::data::{files_named, has_copy, is_updated_table, main_file, originals, valuable_files};
+use super::copies::Copies;
+use super::data::{files_named, main_file, originals, valuable_files};
 use crate::cluster::Cluster;
 use tsunagu_databases::has_rows;
 use tsunagu_i18n::{Text, localized};
@@ -44,8 +45,11 @@ fn file_loss(start: &Cluster, now: &Cluster, name: &str, original: &Data) -> Opt
     let uses_corrupt_original = home.is_some_and(|(_, volume, _)| {
         volume.damage().is_some() && volume.phase == VolumePhase::Bound
     });
-    if !uses_corrupt_original && (has_copy(now, original) || is_updated_table(now, name, original))
-    {
+    let copies = Copies::in_cluster(now);
+    let survives = copies.has(name, original)
+        || copies.has_contents(original)
+        || copies.has_updated_table(name, original);
+    if survives && !uses_corrupt_original {
         return None;
     }
     // A directory that has gone with its node's disk was neither deleted nor overwritten.
@@ -94,7 +98,10 @@ fn directory_loss(before: &Cluster, now: &Cluster, id: VolumeId, volume: &Volume
 
 /// Returns the arguments of [`Cluster::contents_on`] that lead to all files of a PV. A host path is
 /// a separate directory on each node.
-fn directory_nodes(cluster: &Cluster, id: VolumeId) -> impl Iterator<Item = Option<NodeId>> {
+pub(crate) fn directory_nodes(
+    cluster: &Cluster,
+    id: VolumeId,
+) -> impl Iterator<Item = Option<NodeId>> {
     cluster.host_nodes(id).into_iter().map(Some).chain([None])
 }
 
@@ -108,9 +115,15 @@ fn snapshot_loss(before: &Cluster, now: &Cluster) -> Option<Text> {
 }
 
 /// Returns the first of the [`valuable_files`] below a directory of which a cluster has no copy.
-fn file_without_copy<'a>(root: &'a Inode, cluster: &Cluster) -> Option<(String, &'a Data)> {
+pub(crate) fn file_without_copy<'a>(
+    root: &'a Inode,
+    cluster: &Cluster,
+) -> Option<(String, &'a Data)> {
+    // A raw device is a file from the start, even if nobody has written to it.
+    let is_raw = root.entries().any(|(_, inode)| inode.is_block_device());
+    let copies = Copies::in_cluster(cluster);
     let mut files = valuable_files(root).into_iter();
-    files.find(|(_, file)| !has_copy(cluster, file))
+    files.find(|(name, file)| !(copies.has(name, file) || (is_raw && file.is_empty())))
 }
 
 /// Says that a file is lost, and what has happened to its PV if it was on one.

@@ -41,6 +41,14 @@ pub struct PodFile<'a> {
     pub data: &'a Data,
 }
 
+impl PodFile<'_> {
+    /// Returns whether a program has written it. Kubernetes itself writes the files of the other
+    /// volumes, such as a ConfigMap's.
+    pub(crate) fn is_written(&self) -> bool {
+        matches!(self.source, None | Some("emptyDir" | "hostPath"))
+    }
+}
+
 /// The details of a pod that come from its Pod object.
 pub struct PodDetails {
     /// Its name without the generated parts, such as `web` for `web-2h6b8ldxk9-fqxxd`.

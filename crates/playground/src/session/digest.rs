@@ -4,6 +4,7 @@
 //! every reader that their work replays differently. `tests/stored` notices that.
 
 use super::Session;
+use crate::PodFile;
 use crate::challenge::data::valuable_files;
 use crate::json::JsonExt;
 use crate::objects::meta::ResourceExt;
@@ -54,12 +55,7 @@ impl Session {
                 ));
             }
         }
-        // Kubernetes itself writes the files of the other volumes, such as a ConfigMap's.
-        let is_written = |source| matches!(source, None | Some("emptyDir" | "hostPath"));
-        for file in cluster
-            .all_pod_files()
-            .filter(|file| is_written(file.source))
-        {
+        for file in cluster.all_pod_files().filter(PodFile::is_written) {
             let pod = world.pod(file.pod).map_or("", |pod| pod.name.as_str());
             lines.push(format!(
                 "File {pod}:{} {}",

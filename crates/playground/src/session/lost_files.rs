@@ -1,8 +1,10 @@
 //! Finds the files that pods had outside PVs and have lost, for the picture to show.
 
 use super::Session;
-use crate::challenge::data::has_copy;
+use crate::challenge::copies::Copies;
+use crate::challenge::data::file_name;
 use crate::{PodFile, Terminal, limits};
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 impl Session {
@@ -15,12 +17,13 @@ impl Session {
         let key = |file: &PodFile<'_>| (file.pod, file.source, file.path.clone());
         // A file that still exists is not lost, and one that several states had is lost only once.
         let mut known: BTreeSet<_> = now.all_pod_files().map(|file| key(&file)).collect();
+        let copies = LazyCell::new(|| Copies::in_cluster(now));
         self.states_to_search()
             .into_iter()
             .flat_map(|state| state.cluster.all_pod_files())
             .filter(|file| known.insert(key(file)))
             .take(limits::LOST_FILES)
-            .filter(|file| !has_copy(now, file.data))
+            .filter(|file| !copies.has(file_name(&file.path), file.data))
             .collect()
     }
 

@@ -60,8 +60,13 @@ impl Session {
             Some(entry) => (entry.steps_done, entry.transcript()),
             None => (0, String::new()),
         };
-        self.challenge
-            .progress(&self.start, &self.terminal, steps_done, &transcript)
+        let progress =
+            self.challenge
+                .progress(&self.start, &self.terminal, steps_done, &transcript);
+        Progress {
+            is_data_intact: progress.is_solved() && self.is_data_intact(),
+            ..progress
+        }
     }
 
     /// Returns only what the last change has destroyed, since there is no goal.

@@ -3,6 +3,7 @@
 mod cases;
 mod challenges;
 mod controllers;
+mod copies;
 mod databases;
 mod drafts;
 mod hints;

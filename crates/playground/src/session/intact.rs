@@ -1,0 +1,84 @@
+//! Decides whether a solved challenge may say that no data was lost.
+//!
+//! That is a stronger claim than the absence of a [`Progress::loss`](crate::Progress::loss), which
+//! covers only the files that the goal needs, as they were at the end of the setup.
+
+use super::Session;
+use crate::PodFile;
+use crate::challenge::copies::Copies;
+use crate::challenge::data::file_name;
+use crate::challenge::loss::{directory_nodes, file_without_copy};
+use crate::cluster::Cluster;
+use std::collections::BTreeMap;
+use tsunagu_databases::has_rows;
+use tsunagu_shell::{Data, Inode};
+
+/// The files that mark the data directory of PostgreSQL, and that of MySQL or MariaDB.
+const SERVER_MARKERS: [&str; 2] = ["PG_VERSION", "ibdata1"];
+
+impl Session {
+    /// Returns whether everything that the setup, the reader or a pod has written still exists.
+    pub(super) fn is_data_intact(&self) -> bool {
+        let now = &self.terminal.cluster;
+        let copies = Copies::in_cluster(now);
+        // Most files are the same in many states, and are looked up only once.
+        let mut found: BTreeMap<String, &Data> = BTreeMap::new();
+        for (name, file) in self.past_clusters().flat_map(written_files) {
+            if found.get(&name) == Some(&file) {
+                continue;
+            }
+            if !(copies.has(&name, file) || (has_rows(file) && copies.has_all_rows(&name, file))) {
+                return false;
+            }
+            found.insert(name, file);
+        }
+
+        // An empty file counts only if its volume was destroyed, since programs use such files as
+        // signals to each other.
+        let destroyed = now
+            .world()
+            .volumes()
+            .filter(|(id, _)| now.is_destroyed(*id));
+        destroyed
+            .filter_map(|(id, _)| now.contents(id))
+            .all(|root| file_without_copy(root, now).is_none())
+    }
+
+    /// Returns the cluster after each step of the setup, around each change, and now.
+    fn past_clusters(&self) -> impl Iterator<Item = &Cluster> {
+        let changes = self.entries().iter().filter(|entry| entry.is_change);
+        let terminals = changes.flat_map(|entry| [&entry.before, &entry.after]);
+        let later = terminals.chain([&self.terminal]).map(|it| &it.cluster);
+        self.setup_states.iter().chain(later)
+    }
+}
+
+/// Returns the names and the contents of the files on PVs, in snapshots and in pods, unless they
+/// are empty.
+fn written_files(cluster: &Cluster) -> impl Iterator<Item = (String, &Data)> {
+    let volumes = cluster.world().volumes().flat_map(move |(id, _)| {
+        directory_nodes(cluster, id).filter_map(move |node| cluster.contents_on(id, node))
+    });
+    let snapshots = cluster.snapshots().filter_map(|snapshot| snapshot.contents);
+    let pod_files = cluster.all_pod_files().filter(PodFile::is_written);
+    volumes
+        .chain(snapshots)
+        .map(Inode::files)
+        .chain([pod_files.map(|file| (file.path, file.data)).collect()])
+        .flat_map(without_server_internals)
+        .filter(|(_, file)| !file.is_empty())
+        .map(|(path, file)| (file_name(&path).into(), file))
+}
+
+/// Leaves only the tables in the data directory of a database server, which rewrites its other
+/// files as it runs. Each file is a path and its contents.
+fn without_server_internals(mut files: Vec<(String, &Data)>) -> Vec<(String, &Data)> {
+    let directories = Vec::from_iter(files.iter().filter_map(|(path, _)| {
+        let marker = SERVER_MARKERS.iter().find(|it| **it == file_name(path))?;
+        path.strip_suffix(marker).map(String::from)
+    }));
+    files.retain(|(path, file)| {
+        has_rows(file) || !directories.iter().any(|it| path.starts_with(it))
+    });
+    files
+}
