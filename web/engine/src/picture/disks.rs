@@ -91,7 +91,8 @@ impl Painter<'_> {
             fill(self.text(fate), &[("volume", name)])
         } else {
             label.extend(storage.node().and_then(|node| self.directory_fact(node)));
-            label.extend(self.facts(volume, claim));
+            let has_files = contents.and_then(main_file).is_some();
+            label.extend(self.facts(volume, claim, has_files));
             format!("{name} · {}", spec.size)
         };
 
@@ -120,7 +121,7 @@ impl Painter<'_> {
     }
 
     /// Returns what is unusual about a PV, and where it can be used if that restricts its pods.
-    fn facts(&self, volume: &Volume, claim: Option<&Claim>) -> Vec<Span> {
+    fn facts(&self, volume: &Volume, claim: Option<&Claim>, has_files: bool) -> Vec<Span> {
         let (spec, name) = (&volume.spec, volume.spec.name.as_str());
         let mut facts = Vec::new();
         if volume.damage().is_some() {
@@ -131,10 +132,13 @@ impl Painter<'_> {
         let status = if volume.exists() {
             self.status("PersistentVolume", "", name)
         } else {
-            self.text(Text::Deleted).into()
+            self.text(Text::ObjectDeleted).into()
         };
         if status != "Bound" {
             facts.push(warning(&status));
+        }
+        if !volume.exists() && has_files {
+            facts.push(plain(self.text(Text::FilesRemain)));
         }
 
         // The usual policy is worth a mention only when it is about to apply.

@@ -487,6 +487,25 @@ fn a_volume_that_outlives_its_pv_has_no_reclaim_policy() {
         panic!("there is one disk");
     };
     let facts = visible(&disk.facts.as_ref().expect("it is a PV").label);
-    assert_eq!(facts, "deleted node-a");
+    assert_eq!(facts, "PV deleted its files remain node-a");
     assert_eq!(disk.lines, ["hello"]);
+}
+
+#[test]
+fn a_deleted_pv_says_whether_its_files_remain() {
+    let retain = "k patch pv pv-1 -p 'spec: {persistentVolumeReclaimPolicy: Retain}'";
+    let delete = "k delete -f app.yaml; k delete pvc --all; k delete pv --all";
+    for (lines, name, facts) in [
+        (
+            &[retain, delete][..],
+            "pv-1 · 1Gi",
+            "PV deleted its files remain",
+        ),
+        (&[delete], "pv-1 deleted", "orders"),
+    ] {
+        let update = play("example", lines.iter().copied().map(run));
+        let disk = &update.view.picture.disks[0];
+        let label = visible(&disk.facts.as_ref().expect("it is a PV").label);
+        assert_eq!((&*disk.name, &*label), (name, facts));
+    }
 }
