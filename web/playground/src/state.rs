@@ -101,6 +101,8 @@ pub(crate) struct State {
     pub(crate) queue: Queue,
     pub(crate) screen: Screen,
     pub(crate) playback: Playback,
+    /// The number of times that a frame has started to play.
+    started_frames: usize,
     /// Whether the engine has opened `target`. Until then, `task`, `view`, `steps` and `files` are
     /// empty.
     pub(crate) is_open: bool,
@@ -164,8 +166,9 @@ pub(crate) enum Action {
 
     /// Plays the last change again.
     Replay,
-    /// The timer of the current frame has expired.
-    PlayNextFrame,
+    /// The [timer](State::frame_timer) with this ID has expired. A timer is canceled only after a
+    /// render, so it can expire when its frame is no longer playing.
+    FrameExpired(usize),
     /// Skips to the current state, unless playback is paused at a frame.
     SkipPlayback,
     /// Pauses playback at the frame with this index, until the next input.
@@ -268,6 +271,7 @@ impl State {
             queue: Queue::default(),
             screen: Screen::default(),
             playback: Playback::default(),
+            started_frames: 0,
             is_open: false,
             task: Rc::default(),
             view: Rc::default(),
@@ -329,9 +333,10 @@ impl State {
             Action::Engine(signal) => self.receive(signal, cx),
             Action::UseHint => self.use_hint(cx),
 
-            Action::Replay => self.playback.position = Position::Playing(0),
-            Action::PlayNextFrame => self.go_to(self.playback.next_index(), Position::Playing),
-            Action::HoldFrame(index) => self.playback.position = Position::Held(index),
+            Action::Replay => self.go_to(Some(0), Position::Playing),
+            Action::FrameExpired(timer) if self.frame_timer() != Some(timer) => {}
+            Action::FrameExpired(_) => self.go_to(self.playback.next_index(), Position::Playing),
+            Action::HoldFrame(index) => self.go_to(Some(index), Position::Held),
             Action::HoldPreviousFrame => self.go_to(self.playback.previous_index(), Position::Held),
             Action::HoldNextFrame => self.go_to(self.playback.next_index(), Position::Held),
             Action::SkipPlayback if self.playback.is_held() => {}
@@ -403,12 +408,13 @@ impl State {
         self.save(cx);
     }
 
-    /// Plays or holds the frame with this index. Without one, shows the present.
+    /// Plays or holds the frame with this index. If there is no such frame, shows the present.
     fn go_to(&mut self, index: Option<usize>, position: fn(usize) -> Position) {
-        match index {
+        match index.filter(|index| *index < self.playback.frames.len()) {
             Some(index) => self.playback.position = position(index),
             None => self.end_playback(),
         }
+        self.started_frames += usize::from(self.playback.is_playing());
     }
 
     /// Shows the current state, and what it means for the task.
@@ -473,6 +479,11 @@ impl State {
     /// progress from before the change.
     pub(crate) fn progress(&self) -> &Progress {
         (self.playback.earlier_progress.as_ref()).unwrap_or(&self.view.progress)
+    }
+
+    /// Returns the ID of the timer that ends the frame that is playing, if one is.
+    pub(crate) fn frame_timer(&self) -> Option<usize> {
+        self.playback.is_playing().then_some(self.started_frames)
     }
 
     /// Returns the instruction of the first check that fails, if it has one.

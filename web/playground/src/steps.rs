@@ -22,15 +22,12 @@ const FRAME_TIME: u32 = 800;
 /// paused the playback at a frame, as an arrow key can. The key also keeps its normal effect.
 #[hook]
 pub(crate) fn use_playback(pane: &PaneProps) {
-    let Playback {
-        frames, position, ..
-    } = &pane.state.playback;
     let dispatch = pane.dispatch.clone();
-    use_effect_with((*position, frames.clone()), move |(position, _)| {
-        let listeners = matches!(position, Position::Playing(_)).then(|| {
+    use_effect_with(pane.state.frame_timer(), move |id| {
+        let listeners = id.map(|id| {
             let skip = dispatch.reform(|()| Action::SkipPlayback);
             let keys = EventListener::new(&window(), "keydown", move |_| skip.emit(()));
-            let timer = Timeout::new(FRAME_TIME, move || dispatch.emit(Action::PlayNextFrame));
+            let timer = Timeout::new(FRAME_TIME, move || dispatch.emit(Action::FrameExpired(id)));
             (keys, timer)
         });
         move || drop(listeners)

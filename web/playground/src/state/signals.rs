@@ -43,7 +43,8 @@ impl State {
             }
             Signal::Reply(reply) => self.reply(reply, cx),
             Signal::Trapped => self.recover(Text::Crashed, cx),
-            Signal::Tick => self.tick(cx),
+            Signal::Tick if self.queue.engine == Engine::Busy => self.tick(cx),
+            Signal::Tick => {}
         }
     }
 
@@ -217,7 +218,7 @@ impl State {
         if frames.is_empty() || cx.browser.prefers_reduced_motion() {
             self.end_playback();
         } else {
-            self.playback.position = Position::Playing(0);
+            self.go_to(Some(0), Position::Playing);
         }
     }
 

@@ -116,6 +116,11 @@ impl Page {
         self.dispatch(Action::input(Input::Run(line.into())));
     }
 
+    /// Returns the action of the timer that is running for the current frame.
+    fn frame_expiry(&self) -> Action {
+        Action::FrameExpired(self.state.frame_timer().expect("a frame is playing"))
+    }
+
     fn notice(&self) -> &str {
         self.state.notice.as_deref().unwrap_or_default()
     }
@@ -153,11 +158,71 @@ fn the_outcome_waits_for_the_last_frame_but_is_saved_at_once() {
     for position in 0..5 {
         assert_eq!(page.state.playback.position, Position::Playing(position));
         assert!(!page.state.progress().is_solved());
-        page.dispatch(Action::PlayNextFrame);
+        page.dispatch(page.frame_expiry());
     }
     assert!(!page.state.playback.is_playing() && page.state.progress().is_solved());
     page.dispatch(Action::Replay);
     assert!(page.state.playback.is_playing() && page.state.progress().is_solved());
+}
+
+#[test]
+fn a_frame_timer_that_expires_late_changes_nothing() {
+    let drain = Action::input(Input::Run("k drain node-b".into()));
+    for (action, expected) in [
+        (Action::SkipPlayback, Position::Present),
+        (Action::HoldFrame(2), Position::Held(2)),
+        (Action::HoldPreviousFrame, Position::Held(0)),
+        (Action::Replay, Position::Playing(0)),
+        (drain, Position::Playing(0)),
+        (Action::Change(Change::Undo), Position::Present),
+        (Action::Choose("dead-node".into()), Position::Present),
+    ] {
+        let mut page = Page::open("example", FakeBrowser::default());
+        page.run("k drain node-a");
+        let expiry = page.frame_expiry();
+        page.dispatch(action);
+        page.dispatch(expiry);
+        assert_eq!(page.state.playback.position, expected);
+    }
+}
+
+#[test]
+fn a_click_on_a_step_that_is_no_longer_listed_shows_the_present() {
+    let mut page = Page::open("example", FakeBrowser::default());
+    page.run("k drain node-a");
+    page.run("k uncordon node-a");
+    for action in [Action::HoldFrame(2), Action::Replay] {
+        page.dispatch(action);
+        assert_eq!(page.state.playback.position, Position::Present);
+    }
+}
+
+#[test]
+fn a_tick_after_the_reply_does_not_count_against_the_next_request() {
+    let mut page = Page::open("example", FakeBrowser::default());
+    page.dispatch(Action::Engine(Signal::Tick));
+    assert!(!page.state.queue.is_slow());
+}
+
+#[test]
+fn the_headline_denies_a_loss_only_if_there_was_none() {
+    for (name, uses_hint, expected) in [
+        ("dead-node", false, "No data lost, no hints."),
+        ("dead-node", true, "No data lost."),
+        ("lost-site", false, "No hints used."),
+        ("lost-site", true, ""),
+    ] {
+        let mut page = Page::open(name, FakeBrowser::default());
+        if uses_hint {
+            page.dispatch(Action::UseHint);
+        }
+        for input in page.state.task.solution.clone() {
+            page.dispatch(Action::input(input));
+        }
+        page.dispatch(Action::SkipPlayback);
+        let message = crate::headline::message(&page.state).expect("a headline");
+        assert_eq!((message.title, message.detail), ("Solved", expected));
+    }
 }
 
 #[test]
