@@ -212,6 +212,48 @@ test(
   },
 );
 
+/** Waits until the first check of the task is in view, and nothing covers it. */
+const firstCheckInView = page =>
+  page.waitForFunction(() => {
+    const check = document.querySelector('.checks [data-passed="false"]');
+    const { x, top, bottom } = check.getBoundingClientRect();
+    return [top + 4, bottom - 4].every(y => check.contains(document.elementFromPoint(x + 30, y)));
+  });
+
+for (const reducedMotion of ['reduce', 'no-preference'])
+  test(
+    `the checks stay in view when the picture takes more room (${reducedMotion})`,
+    { ...at('maintenance'), reducedMotion },
+    async ({ page }) => {
+      for (const nodes of ['worker-a cp-3', 'worker-b']) {
+        await type(page, `kubectl drain ${nodes}`);
+        assert.deepEqual(await clipped(page), []);
+        await firstCheckInView(page);
+      }
+    },
+  );
+
+for (const lang of ['ja', 'en'])
+  test(
+    `on a phone, the switches cut off nothing of a cluster with etcd, ${lang}`,
+    { ...phone, url: `/page/${lang}/playground/#maintenance` },
+    async ({ page }) => {
+      for (const line of [
+        'sim power-off hv-1',
+        'sim power-off hv-4',
+        'sim power-off hv-2 hv-3',
+        'kubectl drain worker-b',
+      ]) {
+        await type(page, line);
+        for (const pane of ['terminal', 'task']) {
+          await click(page, pane);
+          assert.deepEqual(await clipped(page), [], `${line}, ${pane}`);
+        }
+        await click(page, 'undo');
+      }
+    },
+  );
+
 const cheats = [
   [
     'typing the orders again',

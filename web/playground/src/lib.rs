@@ -18,6 +18,7 @@ mod panels;
 mod picture;
 mod prompt;
 mod prose;
+mod resize;
 mod saved;
 mod state;
 mod steps;

@@ -23,6 +23,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_protocol::picture::{self, Frame, Transfer, TransferKind};
 use tsunagu_protocol::{Input, View};
 use tsunagu_ui::components::{Button, Switch};
+use tsunagu_ui::unbroken;
 use yew::prelude::*;
 
 /// The width that a column needs at scale 1, in em of the picture's font: its minimum in
@@ -128,11 +129,12 @@ fn switch(switch: &picture::Switch, dispatch: &Callback<Action>) -> Html {
     let action: &str = switch.action.into();
     let line = format!("sim {action} {}", switch.operand);
     let onclick = dispatch.reform(move |()| Action::input(Input::Click(line.trim_end().into())));
+    let label = html! { <span>{ unbroken(&switch.label) }</span> };
     match switch.is_on {
         Some(on) => {
-            html! { <Switch {action} {on} suggested=false ontoggle={onclick}>{ &switch.label }</Switch> }
+            html! { <Switch {action} {on} suggested=false ontoggle={onclick}>{ label }</Switch> }
         }
-        None => html! { <Button {action} {onclick}>{ &switch.label }</Button> },
+        None => html! { <Button {action} {onclick}>{ label }</Button> },
     }
 }
 

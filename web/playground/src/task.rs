@@ -3,6 +3,7 @@
 mod author;
 mod checks;
 mod hints;
+mod scroll;
 
 use crate::PaneProps;
 use crate::course::link;
@@ -10,12 +11,10 @@ use crate::prose::prose;
 use crate::state::Action;
 use crate::text::Text;
 use author::Author;
-use gloo::timers::callback::Timeout;
 use tsunagu_protocol::{Debrief, Request};
 use tsunagu_ui::components::Button;
 use tsunagu_ui::inline_code;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 #[component]
@@ -33,17 +32,7 @@ pub(crate) fn Task(pane: &PaneProps) -> Html {
             .inspect(|root| root.set_scroll_top(0));
     });
 
-    // A low pane shows what a command has done to the checks. The timer lets the picture take its
-    // room first.
-    let is_under_way = state.view.input_count > 0 && !progress.is_over();
-    use_effect_with(
-        (progress.clone(), state.screen.pane, root.clone()),
-        move |(.., root)| {
-            let root = root.clone();
-            let timer = is_under_way.then(|| Timeout::new(0, move || show_checks(&root)));
-            move || drop(timer)
-        },
-    );
+    scroll::use_checks_in_view(&root, state);
 
     let can_make = state.view.input_count > 0 && task.checks.is_empty() && state.can_choose();
     html! {
@@ -65,21 +54,6 @@ pub(crate) fn Task(pane: &PaneProps) -> Html {
                 </Button>
             }
         </div>
-    }
-}
-
-/// Scrolls the task to its checklist, unless it has been scrolled already.
-fn show_checks(task: &NodeRef) {
-    let task = task.cast::<Element>().filter(|task| task.scroll_top() == 0);
-    if let Some(Ok(Some(checks))) = task.map(|task| task.query_selector(".checks")) {
-        scroll_to(checks.unchecked_ref());
-    }
-}
-
-/// Scrolls the task, but not the page around it, to one of its parts.
-fn scroll_to(part: &HtmlElement) {
-    if let Some(task) = part.offset_parent() {
-        task.set_scroll_top(part.offset_top() - 4);
     }
 }
 

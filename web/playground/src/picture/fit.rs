@@ -1,13 +1,12 @@
 //! Scales the drawing to fit its viewport, and requests the height that the drawing needs.
 
+use crate::resize::use_resize;
 use crate::state::Playback;
-use gloo::timers::callback::Timeout;
 use gloo::utils::window;
-use std::cell::RefCell;
 use std::rc::Rc;
 use tsunagu_protocol::picture::Frame;
 use wasm_bindgen::prelude::*;
-use web_sys::{Element, HtmlElement, ResizeObserver};
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The sizes to choose from. They are few, so that a small change does not move everything. At 1,
@@ -56,7 +55,10 @@ pub(super) fn use_fit(viewport: &NodeRef, playback: &Playback) -> Option<f64> {
     });
 
     let render = use_force_update();
-    use_resize(viewport, move || {
+    // Unlike the viewport, the pane around it keeps its size when a scroll bar comes or goes.
+    let viewport = viewport.clone();
+    let pane = move || viewport.get()?.parent_element();
+    use_resize(pane, move || {
         fit.borrow_mut().frames = None;
         render.force_update();
     });
@@ -67,30 +69,6 @@ fn width_in_em(element: &HtmlElement) -> Option<f64> {
     let style = window().get_computed_style(element).ok()??;
     let font_size = style.get_property_value("font-size").ok()?;
     Some(f64::from(element.offset_width()) / js_sys::parse_float(&font_size))
-}
-
-/// Calls `on_resize` after the pane around `viewport` has changed its size. Unlike the viewport, the
-/// pane keeps its size when a scroll bar comes or goes.
-#[hook]
-fn use_resize<F: Fn() + Clone + 'static>(viewport: &NodeRef, on_resize: F) {
-    use_effect_with(viewport.clone(), move |viewport| {
-        // Fitting can resize the pane, which a browser reports as an error during an observation.
-        let timer = RefCell::new(None);
-        let callback = Closure::<dyn Fn()>::new(move || {
-            timer.replace(Some(Timeout::new(0, on_resize.clone())));
-        });
-        let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok();
-        let pane = viewport
-            .get()
-            .and_then(|viewport| viewport.parent_element());
-        if let (Some(observer), Some(pane)) = (&observer, pane) {
-            observer.observe(&pane);
-        }
-        move || {
-            observer.iter().for_each(ResizeObserver::disconnect);
-            drop(callback);
-        }
-    });
 }
 
 impl Fit {

@@ -1,6 +1,6 @@
 //! The hints and the solution, each folded until the reader asks for it.
 
-use super::scroll_to;
+use super::scroll::scroll_to;
 use crate::prose::{command, prose};
 use crate::state::Action;
 use crate::text::Text;
