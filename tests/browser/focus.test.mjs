@@ -11,6 +11,12 @@ const windows = [1, 2, 4].map(zoom => ({
   height: Math.round(laptop.viewport.height / zoom),
 }));
 
+/** Defines a test twice: with reduced motion, and with motion on. */
+function testEachMotion(name, options, body) {
+  for (const reducedMotion of ['reduce', 'no-preference'])
+    test(`${name} (${reducedMotion})`, { ...options, reducedMotion }, body);
+}
+
 const hasFocus = control => control.evaluate(it => it.matches(':focus'));
 
 /**
@@ -68,7 +74,7 @@ test(
   },
 );
 
-test(
+testEachMotion(
   'no control of a figure drops the focus',
   { ...laptop, url: '/page/en/' },
   async ({ page }) => {
@@ -92,7 +98,31 @@ test(
   },
 );
 
+/**
+ * Runs in the page. Makes Yew yield to the browser between each render and its effects, for longer
+ * than a frame, as it does on a slow device.
+ */
+function renderSlowly() {
+  let now = Date.now();
+  Date.now = () => (now += 20);
+  const setTimer = setTimeout;
+  window.setTimeout = (callback, delay) => setTimer(callback, delay || 50);
+}
+
 test(
+  'a guess passes the focus on, even if the figure plays on before its effects have run',
+  { url: '/page/en/node-failure/' },
+  async ({ page }) => {
+    const figure = await openFigure(page, 'downtime');
+    await page.keyboard.press('Tab');
+    await page.evaluate(renderSlowly);
+    await figure.locator('[data-action="guess"]').first().press('Enter');
+    await figure.locator('[data-role="guess"][data-correct]').waitFor();
+    assert.equal(await figure.locator(':focus').count(), 1);
+  },
+);
+
+testEachMotion(
   'feedback that is raised above its figure makes way for the keyboard',
   { url: '/page/en/volumes/', viewport: { width: 375, height: 667 } },
   async ({ page }) => {
@@ -114,11 +144,15 @@ for (const [place, options] of Object.entries({
   page: at('pending-pvc'),
   embed: { ...laptop, url: embedded },
 })) {
-  test(`a starter command passes the focus to the prompt: ${place}`, options, async ({ page }) => {
-    await page.locator('.starters button').first().press('Enter');
-    await settled(page);
-    assert.ok(await hasFocus(prompt(page)));
-  });
+  testEachMotion(
+    `a starter command passes the focus to the prompt: ${place}`,
+    options,
+    async ({ page }) => {
+      await page.locator('.starters button').first().press('Enter');
+      await settled(page);
+      assert.ok(await hasFocus(prompt(page)));
+    },
+  );
 }
 
 test(
@@ -141,14 +175,14 @@ test(
   },
 );
 
-test('a popup closes when the focus moves behind it', at('example'), async ({ page }) => {
+testEachMotion('a popup closes when the focus moves behind it', at('example'), async ({ page }) => {
   await type(page, 'kubectl get pods');
   await page.locator('[data-action="reset"]').press('Enter');
   await page.locator('.popup button').last().press('Tab');
   await page.locator('.popup').waitFor({ state: 'detached' });
 });
 
-test(
+testEachMotion(
   'the panel that shares a challenge takes the focus, and returns it',
   at('dead-node'),
   async ({ page }) => {
@@ -175,15 +209,19 @@ test(
   },
 );
 
-test('the last "Skip ahead" passes the focus to the prompt', at('example'), async ({ page }) => {
-  await type(page, 'sim power-off node-a');
-  const skip = page.locator('[data-action="skip-ahead"]');
-  do {
-    await skip.press('Enter');
-    await settled(page);
-  } while (await skip.count());
-  assert.ok(await hasFocus(prompt(page)));
-});
+testEachMotion(
+  'the last "Skip ahead" passes the focus to the prompt',
+  at('example'),
+  async ({ page }) => {
+    await type(page, 'sim power-off node-a');
+    const skip = page.locator('[data-action="skip-ahead"]');
+    do {
+      await skip.press('Enter');
+      await settled(page);
+    } while (await skip.count());
+    assert.ok(await hasFocus(prompt(page)));
+  },
+);
 
 test('the introduction keeps the focus while it plays', { url }, async ({ page }) => {
   const button = page.locator('.headline .button');

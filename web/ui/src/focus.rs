@@ -16,9 +16,14 @@ const FOCUSED_CONTROL: &str = ":focus-visible:not(textarea, [contenteditable])";
 /// in the list is visible.
 #[hook]
 pub fn use_focus_successor(root: NodeRef, successors: Vec<AttrValue>) {
-    // Yew has yet to apply this render to the DOM.
-    let focused = find(&root, FOCUSED_CONTROL);
+    // Yew has yet to apply this render to the DOM. It may also render again before it runs the
+    // effect, and by then the control is gone, so the control is kept until the effect has run.
+    let last_focused = use_mut_ref(|| None);
+    if let Some(control) = find(&root, FOCUSED_CONTROL) {
+        last_focused.replace(Some(control));
+    }
     use_effect(move || {
+        let focused = last_focused.take();
         if focused.is_some_and(|control| needs_successor(&root, &control)) {
             let mut candidates = successors.iter().filter_map(|it| find(&root, it));
             if let Some(successor) = candidates.find(is_visible) {
