@@ -157,6 +157,53 @@ fn to_html(markdown: &str, lang: Lang) -> String {
         Some(event)
     });
     let mut html = String::new();
-    pulldown_cmark::html::push_html(&mut html, events);
+    pulldown_cmark::html::push_html(&mut html, with_cell_labels(events));
     html
+}
+
+/// Gives each table cell after the first of its row the heading of its column as `data-label`. A
+/// phone shows the cells of an appendix below each other, with those labels.
+fn with_cell_labels<'a>(
+    events: impl Iterator<Item = Event<'a>>,
+) -> impl Iterator<Item = Event<'a>> {
+    let mut headings: Vec<String> = Vec::new();
+    let (mut is_in_head, mut column) = (false, 0);
+    events.map(move |event| {
+        match &event {
+            Event::Start(Tag::TableHead) => (headings, is_in_head) = (Vec::new(), true),
+            Event::End(TagEnd::TableHead) => is_in_head = false,
+            Event::Start(Tag::TableCell) if is_in_head => headings.push(String::new()),
+            Event::Text(text) | Event::Code(text) if is_in_head => {
+                if let Some(heading) = headings.last_mut() {
+                    heading.push_str(text);
+                }
+            }
+            Event::Start(Tag::TableRow) => column = 0,
+            Event::End(TagEnd::TableCell) => column += 1,
+            Event::Start(Tag::TableCell) if column > 0 => {
+                let heading = headings.get(column).map_or("", String::as_str);
+                let label = heading.replace('&', "&amp;").replace('"', "&quot;");
+                return Event::InlineHtml(format!(r#"<td data-label="{label}">"#).into());
+            }
+            _ => {}
+        }
+        event
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_table_cell_has_the_heading_of_its_column() {
+        let tables = "| A | `b` & \"c\" |\n|-|-|\n| 1 | 2 |\n\n| D | E |\n|-|-|\n| 3 | 4 |";
+        let html = to_html(tables, Lang::En);
+        for row in [
+            r#"<tr><td>1</td><td data-label="b &amp; &quot;c&quot;">2</td></tr>"#,
+            r#"<tr><td>3</td><td data-label="E">4</td></tr>"#,
+        ] {
+            assert!(html.contains(row), "{html}");
+        }
+    }
 }

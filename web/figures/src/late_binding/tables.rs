@@ -22,8 +22,8 @@ pub fn latency(lang: Lang) -> Html {
         html! {
             <tr>
                 <td>{ sandbox::phase_name(latency.phase, lang) }</td>
-                <td>{ format!("{typical} ({earliest} – {latest})") }</td>
-                <td>{ basis_link(&latency, lang) }</td>
+                <td data-label={TableText::Duration.text(lang)}>{ format!("{typical} ({earliest} – {latest})") }</td>
+                <td data-label={TableText::Basis.text(lang)}>{ basis_link(&latency, lang) }</td>
             </tr>
         }
     };

@@ -16,8 +16,8 @@ pub fn view(lang: Lang) -> Html {
         Some(html! {
             <tr key={domain}>
                 <td><code>{ domain }</code></td>
-                <td>{ messages::impact(world.layout(), report, lang) }</td>
-                <td>
+                <td data-label={Label::Impact.text(lang)}>{ messages::impact(world.layout(), report, lang) }</td>
+                <td data-label={Label::Steps.text(lang)}>
                     { for steps.iter().map(|step| html! { <p>{ inline_code(step) }</p> }) }
                     if steps.is_empty() {
                         { Label::NoSteps.text(lang) }
@@ -27,7 +27,7 @@ pub fn view(lang: Lang) -> Html {
         })
     };
     html! {
-        <table>
+        <table class="sentences">
             <thead>
                 <tr>
                     <th>{ Label::Failure.text(lang) }</th>

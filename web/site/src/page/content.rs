@@ -121,8 +121,10 @@ pub(super) fn rules(lang: Lang) -> Html {
         html! {
             <tr>
                 <td><code>{ rule.slug }</code></td>
-                <td>{ rule.rationale }</td>
-                <td>{ rule.source.document }{ ", " }{ rule.source.location }</td>
+                <td data-label={SiteText::Meaning.text(lang)}>{ rule.rationale }</td>
+                <td data-label={SiteText::Source.text(lang)}>
+                    { rule.source.document }{ ", " }{ rule.source.location }
+                </td>
             </tr>
         }
     };
@@ -133,7 +135,7 @@ pub(super) fn rules(lang: Lang) -> Html {
                 <h2>
                     <a href={format!("{TO_ROOT}{}", paths::lesson(lesson.slug, lang))}>{ lesson.title(lang) }</a>
                 </h2>
-                <table class="rules">
+                <table class="rules sentences">
                     <thead><tr>{ for headings.map(|text| html! { <th>{ text.text(lang) }</th> }) }</tr></thead>
                     <tbody>{ for (lesson.rules)(lang).into_iter().map(row) }</tbody>
                 </table>
