@@ -181,6 +181,15 @@ export const layoutProblems = root => {
     const element = text.parentElement;
     const bounds = text.data.trim() && boundsOf(element);
     if (!bounds) continue;
+    const scale = element.getScreenCTM?.()?.a ?? 1;
+    if (parseFloat(getComputedStyle(element).fontSize) * scale < 8.99 && element.checkVisibility())
+      problems.add(`${name(element)} is under 9 px`);
+    for (const { 0: word, index } of text.data.matchAll(/(?<![\w-])[a-z]+-[a-z\d]\d?(?![\w-])/g)) {
+      range.setStart(text, index);
+      range.setEnd(text, index + word.length);
+      if (new Set([...range.getClientRects()].map(box => box.top)).size > 1)
+        problems.add(`${name(element)} breaks inside ${word}`);
+    }
     range.selectNode(text);
     for (const box of range.getClientRects()) {
       // A line box is taller than its glyphs, especially in CJK fonts.

@@ -19,7 +19,7 @@ use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::{Change, EXAMPLE, View};
 use tsunagu_ui::components::{Announcer, Button, Toolbar, Tools};
-use tsunagu_ui::{Label, use_focus_successor, with_word_breaks};
+use tsunagu_ui::{Label, title_text, unbroken, use_focus_successor};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -143,7 +143,7 @@ fn header(
             <h2 aria-label={mark.map_or(title.clone(), |mark| format!("{mark}: {title}"))}>
                 if let Some(mark) = mark { <small>{ mark }</small> }
                 // English has spaces, and would only break inside a name such as StatefulSet.
-                if state.props.lang == Lang::Ja { { with_word_breaks(&title) } } else { { &title } }
+                if state.props.lang == Lang::Ja { { title_text(&title) } } else { { unbroken(&title) } }
             </h2>
             if state.can_choose() || state.has_other_records || !state.is_saved {
                 <Button action="course" pressed={state.screen.panel == Some(Panel::Course)} onclick={toggle(Panel::Course)}>

@@ -61,12 +61,22 @@ pub fn unbroken(text: &str) -> Html {
 ///
 /// Chromium reads `<wbr>` as a space in an accessible name, so give a control an `aria-label`.
 pub fn with_word_breaks(label: &str) -> Html {
+    words(label, |word| word.into())
+}
+
+/// Renders a title that wraps as in [`with_word_breaks`], and keeps its names [`unbroken`].
+pub fn title_text(title: &str) -> Html {
+    words(title, unbroken)
+}
+
+/// Renders each word of a label with `render`, and a `<wbr>` between the words.
+fn words(label: &str, render: fn(&str) -> Html) -> Html {
     let characters: Vec<char> = label.chars().collect();
     let words = characters.chunk_by(|&before, &after| !is_word_boundary(before, after));
     html! {
         for (index, word) in words.enumerate() {
             if index > 0 { <wbr /> }
-            { String::from_iter(word) }
+            { render(&String::from_iter(word)) }
         }
     }
 }

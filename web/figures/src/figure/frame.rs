@@ -14,7 +14,7 @@ use super::{FigureEvent, FigureProps, progress, use_change};
 use std::rc::Rc;
 use tsunagu_i18n::Tone;
 use tsunagu_ui::components::{Announcer, HintOrTakeaway, Toolbar, Tools, Verdict, VerdictProps};
-use tsunagu_ui::{unbroken, use_focus_successor, with_word_breaks};
+use tsunagu_ui::{title_text, unbroken, use_focus_successor};
 use yew::prelude::*;
 
 /// The controls that get the focus when the focused control disappears, in order of preference.
@@ -167,7 +167,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
             {onpointerdown}
         >
             <header class="figure-header">
-                <h2 aria-label={title}>{ with_word_breaks(title) }</h2>
+                <h2 aria-label={title}>{ title_text(title) }</h2>
                 <Toolbar {lang} {tools} code={link} {hold} {suggest_reset} {onundo} {onredo} {onreset} />
             </header>
             { view.body }

@@ -27,7 +27,7 @@ const BAR_TOPS: [f64; 2] = [38.0, 90.0];
 const BAR_HEIGHT: f64 = 28.0;
 
 /// The class of the labels in each layout, and its smallest width of the timeline, in em.
-const LAYOUTS: [(&str, f64); 2] = [("wide", 47.0), ("narrow", 31.5)];
+const LAYOUTS: [(&str, f64); 2] = [("wide", 47.0), ("narrow", 30.0)];
 
 /// Properties for [`Picture`].
 #[derive(Clone, PartialEq, Properties)]
