@@ -14,6 +14,7 @@ use tsunagu_model::quorum::DomainKind;
 use tsunagu_model::sandbox::{ContainerState, World};
 use tsunagu_printer::{etcd as etcdctl, table};
 
+/// The version that the guide uses. Agent Sandbox 1.0 has removed it.
 const API_VERSION: &str = "extensions.agents.x-k8s.io/v1alpha1";
 
 /// Returns the terminal for a figure of the bundle [`SANDBOX_QUORUM`](crate::SANDBOX_QUORUM), given
@@ -127,6 +128,8 @@ fn claim(world: &World) -> Option<String> {
         claim.spec.name.as_str(),
         claim.finalizer,
     );
+    yaml += "spec:\n  # v1beta1 (Agent Sandbox 1.0):\n  # warmPoolRef: {name: warm}\n";
+    yaml += "  sandboxTemplateRef:\n    name: agent\n";
     if let Some(pod) = world.pod_of(id) {
         yaml += &format!("status:\n  sandbox:\n    name: {}\n", world.pod_name(pod));
     }
