@@ -2,8 +2,8 @@ title:
   en: Late binding
   ja: 遅延バインディング
 description:
-  en: node-a and node-b run gVisor, and the cluster has Agent Sandbox and the StorageClass `volume-pool-sc`. Paste the manifests and commands of GKE's guide, or use the files here. `kubectl apply -f app.yaml` warms up a pool, `kubectl apply -f claim.yaml` claims a pod, and `sh bind.sh session-1` mounts a volume in it while it runs.
-  ja: node-a と node-b は gVisor ノードで、クラスターには Agent Sandbox と StorageClass `volume-pool-sc` がある。GKE のガイドのマニフェストとコマンドを貼り付けるか、ここにあるファイルを使おう。`kubectl apply -f app.yaml` でプールを温め、`kubectl apply -f claim.yaml` で Pod をクレームし、`sh bind.sh session-1` で実行中の Pod にボリュームをマウントする。
+  en: node-a and node-b run gVisor, and the cluster has Agent Sandbox (`v1alpha1`, which release 1.0 has removed) and the StorageClass `volume-pool-sc`. Paste the manifests and commands of GKE's guide, or use the files here. `kubectl apply -f app.yaml` warms up a pool, `kubectl apply -f claim.yaml` claims a pod, and `sh bind.sh session-1` mounts a volume in it while it runs.
+  ja: node-a と node-b は gVisor ノードで、クラスターには Agent Sandbox (1.0 で削除された `v1alpha1`) と StorageClass `volume-pool-sc` がある。GKE のガイドのマニフェストとコマンドを貼り付けるか、ここにあるファイルを使おう。`kubectl apply -f app.yaml` でプールを温め、`kubectl apply -f claim.yaml` で Pod をクレームし、`sh bind.sh session-1` で実行中の Pod にボリュームをマウントする。
 scenario: late-binding
 hints:
   - en: Remove `mountPropagation` or the `force-shared` annotation from the template before the pool starts, and read the agent's log after the mount. To replace a pool that is already running, use `kubectl delete sandboxes --all`.

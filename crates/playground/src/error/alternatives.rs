@@ -81,6 +81,11 @@ const ALTERNATIVES: &[Alternative] = &[
         en: "the late-binding scenario has gvisor and Agent Sandbox",
     },
     Alternative {
+        names: "agents.x-k8s.io/v1beta1 extensions.agents.x-k8s.io/v1beta1",
+        ja: "late-binding シナリオで、ガイドと同じ v1alpha1 を使う。SandboxClaim は warmPoolRef のプールではなく、sandboxTemplateRef のテンプレートを指定する",
+        en: "use the guide's v1alpha1 in the late-binding scenario; there, a SandboxClaim names a template in sandboxTemplateRef, not a pool in warmPoolRef",
+    },
+    Alternative {
         names: "etcdctl",
         ja: "quorum シナリオで member list、endpoint status、endpoint health が使える",
         en: "the quorum scenario has member list, endpoint status and endpoint health",

@@ -344,7 +344,8 @@ RuntimeClass:
   verbs: []
   columns: [HANDLER=.handler, *age]
 
-# Agent Sandbox, in the version that GKE serves. Source: kubernetes-sigs/agent-sandbox.
+# Agent Sandbox, in the version of GKE's guide, which release 1.0 has removed.
+# Source: kubernetes-sigs/agent-sandbox.
 Sandbox:
   apiVersion: agents.x-k8s.io/v1alpha1
   names: [sandboxes]

@@ -102,36 +102,6 @@ impl Type {
     pub(crate) fn field(self, name: &str) -> Option<&'static Field> {
         STRUCTS.get(self.0)?.get(name)
     }
-
-    /// Returns the path of the least deeply nested field with this name, such as `spec.strategy`.
-    /// Returns `None` if there is none outside `status`, or several at that depth.
-    pub(crate) fn path_to(self, name: &str) -> Option<String> {
-        /// Enough for the mounts of a CronJob.
-        const MAX_DEPTH: usize = 8;
-
-        let mut level = vec![(String::new(), self)];
-        for _ in 0..MAX_DEPTH {
-            let mut owners = level.iter().filter(|(_, ty)| ty.field(name).is_some());
-            if let Some((prefix, _)) = owners.next() {
-                let is_unique = owners.next().is_none();
-                return is_unique.then(|| format!("{prefix}{name}"));
-            }
-            level = level
-                .iter()
-                .flat_map(|(prefix, ty)| ty.children(prefix))
-                .collect();
-        }
-        None
-    }
-
-    /// Returns the path and the type of each field that a manifest usually sets. The path is
-    /// `prefix`, the name and a dot.
-    fn children(self, prefix: &str) -> impl Iterator<Item = (String, Type)> {
-        // The other lists of containers would make each field of a container ambiguous.
-        const RARE: [&str; 3] = ["status", "initContainers", "ephemeralContainers"];
-        let fields = self.fields().filter(|(name, _)| !RARE.contains(name));
-        fields.map(move |(name, field)| (format!("{prefix}{name}."), field.ty.item()))
-    }
 }
 
 /// Parses `NAME,TYPE,ATTRIBUTE,...`. It panics on a mistake, since the files are built in.

@@ -16,6 +16,7 @@ mod decode;
 mod defaults;
 mod errors;
 mod files;
+mod intended_field;
 mod limit_ranges;
 mod mounts;
 mod paths;

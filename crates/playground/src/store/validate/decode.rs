@@ -22,9 +22,16 @@ pub(super) type Locate<'a> = &'a dyn Fn(&str, &str) -> Error;
 
 /// A field that the schema does not have.
 pub(super) struct UnknownField {
-    pub(super) path: String,
-    /// The type of the struct in which the unknown field was found.
-    pub(super) parent: Type,
+    pub(super) name: String,
+    pub(super) value: Value,
+    /// The path of the struct in which the unknown field was found.
+    pub(super) parent_path: String,
+}
+
+impl UnknownField {
+    pub(super) fn path(&self) -> String {
+        join(&self.parent_path, &self.name)
+    }
 }
 
 /// A value that is not of the type of its field.
@@ -37,7 +44,7 @@ struct TypeMismatch {
 pub(crate) fn remove_unknown_fields(key: &Key, manifest: &mut Value) -> error::Result<Vec<String>> {
     let bad_request = |_: &str, reason: &str| Error::server("BadRequest", reason);
     let unknown = decode(key, manifest, &bad_request)?;
-    Ok(unknown.into_iter().map(|field| field.path).collect())
+    Ok(unknown.iter().map(UnknownField::path).collect())
 }
 
 /// Removes the unknown fields of a manifest, and returns them. It fails if the manifest is too
@@ -62,6 +69,12 @@ pub(super) fn decode(
         return Err(locate(&mismatch.path, &reason));
     }
     Ok(unknown)
+}
+
+/// Returns whether a value can be decoded as this type, with no unknown fields.
+pub(super) fn has_type(value: &Value, ty: Type) -> bool {
+    let mut unknown = Vec::new();
+    decode_value(ty, ty, &mut value.clone(), "", &mut unknown).is_ok() && unknown.is_empty()
 }
 
 /// Returns the zero value of a type, which a null in a list or a map is decoded to.
@@ -92,11 +105,14 @@ fn decode_value(
         (_, Value::Array(bytes)) if ty.0 == "byte" && bytes.is_empty() => *value = zero(ty),
         (Shape::Struct(known), Value::Object(fields)) => {
             for (name, child) in fields.iter_mut() {
-                let path = join(path, name);
                 match known.get(name.as_str()) {
                     Some(_) if child.is_null() => {}
-                    Some(field) => decode_value(ty, field.ty, child, &path, unknown)?,
-                    None => unknown.push(UnknownField { path, parent: ty }),
+                    Some(field) => decode_value(ty, field.ty, child, &join(path, name), unknown)?,
+                    None => unknown.push(UnknownField {
+                        name: name.clone(),
+                        value: child.take(),
+                        parent_path: path.into(),
+                    }),
                 }
             }
             fields.retain(|name, _| known.contains_key(name.as_str()));

@@ -5,6 +5,7 @@
 
 use super::checks::find_errors;
 use super::decode::{Locate, UnknownField, decode};
+use super::intended_field::intended_field;
 use super::normalize;
 use super::paths::join;
 use crate::error::{Error, Result};
@@ -134,7 +135,7 @@ fn parse_documents(file: &str, text: &str) -> (Vec<Document>, Option<Error>) {
 /// Fails at a value of a wrong type, or else at the first unknown field.
 fn decode_strictly(key: &Key, manifest: &Value, locate: Locate<'_>) -> Result {
     match decode(key, &mut manifest.clone(), locate)?.first() {
-        Some(unknown) => Err(unknown_field_error(key.kind, unknown, locate)),
+        Some(unknown) => Err(unknown_field_error(key.kind, manifest, unknown, locate)),
         None => Ok(()),
     }
 }
@@ -182,6 +183,15 @@ fn kind_of(manifest: &Value, locate: Locate<'_>) -> Result<Kind> {
             locate("kind", reason)
         }));
     };
+    // Agent Sandbox has this version too, so a real cluster may accept it.
+    if let Some(group) = kind
+        .info()
+        .api_version
+        .strip_suffix("agents.x-k8s.io/v1alpha1")
+        && version.strip_prefix(group) == Some("agents.x-k8s.io/v1beta1")
+    {
+        return Err(Error::not_simulated(version));
+    }
     if version != kind.info().api_version {
         let reason = format!("no matches for kind \"{name}\" in version \"{version}\"");
         return Err(locate("apiVersion", &reason));
@@ -189,16 +199,20 @@ fn kind_of(manifest: &Value, locate: Locate<'_>) -> Result<Kind> {
     Ok(kind)
 }
 
-/// Rejects a field, and suggests a similar one in its struct, or else the place where it belongs.
-fn unknown_field_error(kind: Kind, unknown: &UnknownField, locate: Locate<'_>) -> Error {
-    let path = &unknown.path;
-    let name = path.rsplit('.').next().unwrap_or_default();
-    let reason = format!("strict decoding error: unknown field \"{path}\"");
-    let siblings = unknown.parent.fields().map(|(sibling, _)| sibling);
-    let error = locate(path, &reason).suggest(name, siblings);
-    match kind.schema().path_to(name) {
-        // It is spelled correctly, but indented wrongly.
-        Some(proper_path) => error.meaning(proper_path),
+/// Rejects a field, and suggests the one that was meant if that is clear.
+fn unknown_field_error(
+    kind: Kind,
+    manifest: &Value,
+    unknown: &UnknownField,
+    locate: Locate<'_>,
+) -> Error {
+    let path = unknown.path();
+    let error = locate(
+        &path,
+        &format!("strict decoding error: unknown field \"{path}\""),
+    );
+    match intended_field(kind.schema(), manifest, unknown) {
+        Some(meant) => error.meaning(meant),
         None => error,
     }
 }
