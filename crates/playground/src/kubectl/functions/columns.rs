@@ -155,19 +155,14 @@ pub(super) fn pod_status(pod: &Value) -> String {
     if pod.is_terminating() && !pod.is_finished() {
         return TERMINATING.into();
     }
-    if let Some(reason) = pod.at(meta::REASON).as_str() {
-        return reason.into();
-    }
-
+    let init = init_status(pod);
     let statuses = pod.container_statuses();
-    let mut reasons = statuses.iter().filter_map(state_reason);
-    match reasons.next() {
-        None => pod.phase().into(),
-        Some(POD_INITIALIZING) if reasons.all(|reason| reason == POD_INITIALIZING) => {
-            init_status(pod).unwrap_or_else(|| POD_INITIALIZING.into())
-        }
+    // The reasons of the containers count once the pod is initialized, and outrank that of the pod.
+    let reason = statuses.iter().find_map(state_reason);
+    match reason.filter(|_| init.is_none() || pod.is("Initialized")) {
         Some("Completed") if statuses.iter().any(is_ready) => "NotReady".into(),
         Some(reason) => reason.into(),
+        None => init.unwrap_or_else(|| pod.at(meta::REASON).as_str().unwrap_or(pod.phase()).into()),
     }
 }
 

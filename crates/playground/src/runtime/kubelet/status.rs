@@ -10,7 +10,7 @@
 use super::{PodSandbox, PodSync};
 use crate::json::{JsonExt, non_empty};
 use crate::objects::{PodSpecExt, ResourceExt, meta, pod};
-use crate::runtime::container::{Container, State};
+use crate::runtime::container::{Container, KILLED, State};
 use crate::runtime::network::{node_address, pod_address};
 use serde_json::{Value, json};
 use tsunagu_model::cluster::{Command, Node, PodPhase, VolumeId};
@@ -165,21 +165,34 @@ impl PodSync<'_> {
         } else {
             "PodInitializing"
         };
-        let statuses = |containers: &[Container], specs: &[Value], is_init| {
-            let pairs = containers.iter().zip(specs);
-            non_empty(
-                pairs.map(|(container, spec)| container.status(spec, is_init, pending_reason)),
-            )
+        // The first `reached` containers have had their turn to start.
+        let statuses = |containers: &[Container], specs: &[Value], is_init, reached| {
+            let pairs = containers.iter().zip(specs).enumerate();
+            non_empty(pairs.map(|(index, (container, spec))| {
+                let mut status = container.status(spec, is_init, pending_reason);
+                let is_given_up = self.sandbox().failure.is_some() && index < reached;
+                if is_given_up && container.exit_code().is_none() {
+                    status.set("/state", unknown_state());
+                }
+                status
+            }))
         };
         let spec = self.object.spec();
+        let reached = init.iter().rposition(was_tried).unwrap_or(0) + 1;
         status.set(
             "/initContainerStatuses",
-            statuses(init, spec.init_containers(), true),
+            statuses(init, spec.init_containers(), true, reached),
         );
+        let reached = if self.is_initialized() { main.len() } else { 0 };
         status.set(
             "/containerStatuses",
-            statuses(main, spec.containers(), false),
+            statuses(main, spec.containers(), false, reached),
         );
+    }
+
+    fn is_initialized(&self) -> bool {
+        let (init, main) = self.init_and_main_containers();
+        init.is_empty() || main.iter().any(was_tried)
     }
 
     fn set_pod_fields(&self, status: &mut Value) {
@@ -222,10 +235,6 @@ impl PodSync<'_> {
     /// `status` has the containers as they were last reported, which is all that the control plane
     /// knows of a node that is cut off.
     fn conditions_on_node(&self, status: &Value, scheduled_at: Millis) -> Value {
-        let (init, main) = self.init_and_main_containers();
-        let was_tried = |container: &Container| !matches!(container.state, State::New);
-        let is_initialized = init.is_empty() || main.iter().any(was_tried);
-
         let reported = status["containerStatuses"].as_array();
         let are_ready = reported.is_some_and(|all| all.iter().all(|one| one["ready"] == true))
             && (!self.is_connected() || self.are_probes_passing());
@@ -249,7 +258,7 @@ impl PodSync<'_> {
             || (!self.is_connected() && self.object.is(SANDBOX_READY));
         let own = [
             condition(SANDBOX_READY, has_sandbox),
-            condition("Initialized", is_initialized),
+            condition("Initialized", self.is_initialized()),
             readiness("Ready", is_ready),
             readiness("ContainersReady", are_ready),
             scheduled,
@@ -274,6 +283,21 @@ impl PodSync<'_> {
             .object
             .with_transition_time(condition, self.world.now())])
     }
+}
+
+fn was_tried(container: &Container) -> bool {
+    !matches!(container.state, State::New)
+}
+
+/// Returns the state of a container that was waiting when the kubelet ended its pod.
+///
+/// Source: `TerminatePod` in `pkg/kubelet/status`.
+fn unknown_state() -> Value {
+    json!({"terminated": {
+        "exitCode": KILLED,
+        "message": "The container could not be located when the pod was terminated",
+        "reason": "ContainerStatusUnknown",
+    }})
 }
 
 /// Returns why the containers of a pod with this status are not ready.
