@@ -33,7 +33,7 @@ mod work_set;
 pub(crate) use api::Api;
 pub(crate) use cron_jobs::job_of;
 pub(crate) use endpoints::API_ADDRESS;
-pub(crate) use ephemeral::foreign_claim;
+pub(crate) use ephemeral::foreign_claims;
 pub(crate) use memory::Memory;
 
 use crate::runtime::FailureDomains;

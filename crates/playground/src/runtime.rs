@@ -47,7 +47,7 @@ use crate::placement::{Placement, WORKSTATION};
 use crate::seeds::Seeds;
 use crate::store::Object;
 use editor::EditedFile;
-use kubelet::PodSandbox;
+use kubelet::{MountConditions, PodSandbox};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
@@ -99,6 +99,8 @@ pub(crate) struct Runtime {
     dirty: BTreeSet<PodId>,
     /// The pods whose stored status reflects the model's current state of the pod and its node.
     reported: BTreeSet<PodId>,
+    /// The conditions under which failed mounts were last retried, while there are any.
+    last_retry: Option<Rc<MountConditions>>,
 
     processes: BTreeMap<ProcessId, Rc<Process>>,
     last_process: u32,
@@ -174,6 +176,7 @@ impl Runtime {
             sandboxes: BTreeMap::new(),
             dirty: BTreeSet::new(),
             reported: BTreeSet::new(),
+            last_retry: None,
             processes: BTreeMap::new(),
             last_process: 0,
             seeds: Seeds::default(),

@@ -7,11 +7,12 @@
 //! Source: Kubernetes v1.34 `pkg/kubelet/volumemanager` and `pkg/volume/csi`.
 
 use super::{Cluster, PV_CONTROLLER, drivers};
-use crate::controllers::foreign_claim;
+use crate::controllers::foreign_claims;
 use crate::json::JsonExt;
 use crate::objects::{ClaimExt, ClassExt, ResourceExt};
 use crate::runtime::{NOT_BOUND, claim_error, unprocessed};
 use crate::store::{Key, Kind, Notice, Object, Store};
+use std::collections::BTreeMap;
 use tsunagu_model::cluster::{Operation, PodId, VolumeId};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
@@ -44,7 +45,14 @@ pub(super) fn sync(cluster: &mut Cluster) {
             }
             continue;
         };
-        let volumes = pod.volumes.clone().unwrap_or_default();
+        // The model knows a pod's PVs only once all of its PVCs are bound.
+        let volumes = pod.volumes.clone().unwrap_or_else(|| {
+            let claims = object.claims();
+            let bound = claims.filter_map(|(_, claim)| bound_volume(&cluster.store, &claim).ok());
+            bound
+                .filter_map(|volume| cluster.model.volume_id(volume))
+                .collect()
+        });
         let pod = ScheduledPod {
             object,
             id,
@@ -52,12 +60,12 @@ pub(super) fn sync(cluster: &mut Cluster) {
             scheduled_at,
         };
         hold_start(cluster, &pod, &volumes);
-        report_mount_error(cluster, &pod);
+        report_mount_errors(cluster, &pod);
     }
 }
 
 fn hold_scheduling(cluster: &mut Cluster, pod: &Object, id: PodId) {
-    let foreign = foreign_claim(&cluster.store, pod);
+    let foreign = foreign_claims(&cluster.store, pod).into_iter().next();
     cluster
         .model
         .set_stalled(Operation::Schedule(id), foreign.is_some());
@@ -86,7 +94,7 @@ fn report_delayed_binding(store: &mut Store, pod: &Object) {
 
 /// The model may have scheduled and mounted in one step, but starting takes time, so that is stalled.
 fn hold_start(cluster: &mut Cluster, pod: &ScheduledPod<'_>, volumes: &[VolumeId]) {
-    let mut is_held = foreign_claim(&cluster.store, pod.object).is_some();
+    let mut is_held = !foreign_claims(&cluster.store, pod.object).is_empty();
     for volume in volumes {
         is_held |= wait_for_driver(cluster, pod, *volume);
     }
@@ -128,41 +136,38 @@ fn wait_for_driver(cluster: &mut Cluster, pod: &ScheduledPod<'_>, id: VolumeId) 
     true
 }
 
-/// Records the kubelet's event about the first PVC that it cannot use.
-fn report_mount_error(cluster: &mut Cluster, pod: &ScheduledPod<'_>) {
-    let error = match foreign_claim(&cluster.store, pod.object) {
-        Some((volume, error)) => Some(unprocessed(volume.text("/name"), &error)),
-        None => pod.object.claims().find_map(|(volume, claim)| {
-            mount_error(cluster, volume.text("/name"), &claim, pod.node)
-        }),
+/// Records the kubelet's events about the PVCs that it cannot use. The scheduler would have noticed
+/// these problems, had the pod not named its node.
+fn report_mount_errors(cluster: &mut Cluster, pod: &ScheduledPod<'_>) {
+    let Cluster { store, model, .. } = cluster;
+    let Some(node) = model.node(pod.node).filter(|node| node.is_reachable()) else {
+        return;
     };
-    if let Some(message) = error
-        && cluster
-            .model
-            .node(pod.node)
-            .is_some_and(|node| node.is_reachable())
-    {
+    let (mut messages, mut unusable) = (Vec::new(), BTreeMap::new());
+    for (volume, claim) in pod.object.claims() {
+        match bound_volume(store, &claim) {
+            Ok(persistent) => {
+                let modeled = model.volume_id(persistent).and_then(|id| model.volume(id));
+                if modeled.is_some_and(|it| !it.spec.is_accessible_from(&node.labels)) {
+                    messages.push(format!(
+                        "MountVolume.NodeAffinity check failed for volume \"{}\" : \
+                         no matching NodeSelectorTerms",
+                        persistent.key.name
+                    ));
+                }
+            }
+            Err(reason) => {
+                unusable.insert(volume.text("/name").into(), claim_error(&claim, &reason));
+            }
+        }
+    }
+    for (volume, error) in foreign_claims(store, pod.object) {
+        unusable.insert(volume.text("/name").into(), error);
+    }
+    for message in messages.into_iter().chain(unprocessed(unusable)) {
         let notice = Notice::warning("kubelet", "FailedMount", message);
-        cluster.store.record_once(&pod.object.key, notice);
+        store.record_once(&pod.object.key, notice);
     }
-}
-
-/// Checks for the volume `name` what the scheduler would have, had the pod not named its node.
-fn mount_error(cluster: &Cluster, name: &str, claim: &Key, node: NodeId) -> Option<String> {
-    let volume = match bound_volume(&cluster.store, claim) {
-        Ok(volume) => cluster.model.volume(cluster.model.volume_id(volume)?)?,
-        Err(reason) => return Some(unprocessed(name, &claim_error(claim, &reason))),
-    };
-    if volume
-        .spec
-        .is_accessible_from(&cluster.model.node(node)?.labels)
-    {
-        return None;
-    }
-    Some(format!(
-        "MountVolume.NodeAffinity check failed for volume \"{}\" : no matching NodeSelectorTerms",
-        volume.spec.name
-    ))
 }
 
 /// Returns the PV of a PVC, or the kubelet's reason why there is none.

@@ -20,22 +20,26 @@ pub(super) fn sync(api: &mut Api<'_>, pod: &Object) {
         }
     }
 
-    if let Some((volume, error)) = foreign_claim(api, pod) {
+    if let Some((volume, error)) = foreign_claims(api, pod).into_iter().next() {
         warn(api, pod, volume, &error);
     }
 }
 
-/// Returns the pod's first ephemeral volume whose PVC exists but is not owned by the pod, with the
+/// Returns each ephemeral volume of a pod whose PVC exists but is not owned by the pod, with the
 /// error message that says so.
-pub(crate) fn foreign_claim<'p>(store: &Store, pod: &'p Object) -> Option<(&'p Value, String)> {
+pub(crate) fn foreign_claims<'p>(store: &Store, pod: &'p Object) -> Vec<(&'p Value, String)> {
     let is_foreign = |key: &Key| store.get(key).is_some_and(|claim| !claim.is_owned_by(pod));
-    let (volume, key) = ephemeral_claims(pod).find(|(_, key)| is_foreign(key))?;
-    let namespace = &key.namespace;
-    let error = format!(
-        "PVC {namespace}/{} was not created for pod {namespace}/{} (pod is not owner)",
-        key.name, pod.key.name
-    );
-    Some((volume, error))
+    let error = |key: Key| {
+        let namespace = &key.namespace;
+        format!(
+            "PVC {namespace}/{} was not created for pod {namespace}/{} (pod is not owner)",
+            key.name, pod.key.name
+        )
+    };
+    ephemeral_claims(pod)
+        .filter(|(_, key)| is_foreign(key))
+        .map(|(volume, key)| (volume, error(key)))
+        .collect()
 }
 
 /// Returns each ephemeral volume of a pod, with the key of its PVC.

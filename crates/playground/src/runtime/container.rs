@@ -31,6 +31,8 @@ pub(super) const START_ERROR: u8 = 128;
 pub(crate) const KILLED: u8 = 137;
 /// The exit code of a container whose machine went down.
 pub(super) const LOST: u8 = 255;
+/// The reason why a container waits after a [`ConfigError`].
+pub(super) const CONFIG_ERROR: &str = "CreateContainerConfigError";
 
 /// The state of one container of a pod, across all of its restarts.
 #[derive(Clone, Default)]

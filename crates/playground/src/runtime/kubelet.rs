@@ -7,7 +7,7 @@
 //!
 //! | Step | Module |
 //! |---|---|
-//! | Mount the volumes | [`super::volumes`] |
+//! | Mount the volumes, and retry those that fail | [`mounting`] |
 //! | End a pod that is over its limits | [`eviction`] |
 //! | Start, restart and stop each container | [`containers`], [`start`], [`stop`], [`hooks`] |
 //! | Run the probes that are due | [`probes`] |
@@ -27,12 +27,14 @@
 mod containers;
 mod eviction;
 mod hooks;
+mod mounting;
 mod observation;
 mod probes;
 mod start;
 mod status;
 mod stop;
 
+pub(super) use mounting::MountConditions;
 pub(super) use observation::Observation;
 pub(super) use probes::Probes;
 
@@ -61,12 +63,14 @@ pub(super) struct PodSandbox {
     pub(super) address: String,
     /// The state of each container, in the order of [`PodSpecExt::all_containers`].
     pub(super) containers: Vec<Container>,
-    /// The volumes by name, while they are mounted.
+    /// The volumes by name, while all of them are mounted.
     pub(super) volumes: Option<BTreeMap<String, MountedVolume>>,
+    /// The volumes that are mounted already while others still fail.
+    pub(super) early_volumes: BTreeMap<String, MountedVolume>,
     /// When the kubelet has to look at the pod again. Each sync sets it anew.
     timer: Timer,
-    /// The last `FailedMount` event, which a retry does not repeat.
-    mount_error: Option<String>,
+    /// Whether its last sync has left a volume to be mounted or refreshed.
+    awaits_volumes: bool,
     /// Why the kubelet has ended the pod for good.
     failure: Option<PodFailure>,
     /// Whether its containers have been told to stop, after which none starts again.
@@ -81,8 +85,9 @@ impl PodSandbox {
             address,
             containers: vec![Container::default(); count],
             volumes: None,
+            early_volumes: BTreeMap::new(),
             timer: Timer::default(),
-            mount_error: None,
+            awaits_volumes: false,
             failure: None,
             is_stopping: false,
         }
@@ -224,9 +229,11 @@ impl<'a> PodSync<'a> {
         let reported = self.reported_state();
         self.sandbox_mut().pod = self.object.clone();
         self.sandbox_mut().timer.clear();
+        self.sandbox_mut().awaits_volumes = false;
 
         if !self.pod.process_running {
             self.stop_pod();
+            self.try_other_volumes();
         } else if self.mount_volumes() {
             self.begin_termination();
             self.enforce_limits();
@@ -242,20 +249,6 @@ impl<'a> PodSync<'a> {
             self.tear_down();
         }
         commands
-    }
-
-    /// Returns whether the containers have their volumes. If a mounted one only cannot be
-    /// refreshed, they keep its old files.
-    fn mount_volumes(&mut self) -> bool {
-        if let Err(error) = self.runtime.mount_volumes(self.store, self.world, self.id) {
-            let message = error.to_string();
-            if self.sandbox().mount_error.as_ref() != Some(&message) {
-                self.warn("FailedMount", &message);
-                self.sandbox_mut().mount_error = Some(message);
-            }
-            return self.sandbox().volumes.is_some();
-        }
-        true
     }
 
     fn sandbox(&self) -> &PodSandbox {
@@ -316,8 +309,12 @@ impl<'a> PodSync<'a> {
     }
 
     /// The events of a kubelet that is cut off are lost.
+    fn can_send(&self) -> bool {
+        self.is_connected() && !self.pod.removed
+    }
+
     fn send(&mut self, notice: Notice<'_>) {
-        if self.is_connected() && !self.pod.removed {
+        if self.can_send() {
             self.store.record(&self.object.key, notice);
         }
     }

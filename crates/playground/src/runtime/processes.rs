@@ -166,6 +166,7 @@ impl Runtime {
             self.run(store, world, id);
         }
         self.notice_changes(world);
+        self.mark_retries(store);
         self.mark_due(world.now());
     }
 

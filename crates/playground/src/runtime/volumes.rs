@@ -22,7 +22,7 @@ use super::{Runtime, node_disk, node_of, to_unix};
 use crate::json::JsonExt;
 use crate::objects::{ContainerExt, PodSpecExt, ResourceExt};
 use crate::store::{Object, Store};
-use errors::{FailedMount, MountError};
+use errors::{FailedMount, MountError, messages};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -74,45 +74,80 @@ fn volume_directory(pod: &Object, plugin: &str, name: &str) -> String {
 
 impl Runtime {
     /// Mounts the volumes that a pod's containers use, or refreshes those that come from the API.
-    /// It stops at the first that fails, and the pod then keeps the volumes that it had.
-    pub(super) fn mount_volumes(
+    /// Returns the messages about all that fail. A volume that cannot be refreshed stays as it was.
+    pub(super) fn mount_volumes(&mut self, store: &Store, world: &World, id: PodId) -> Vec<String> {
+        // Only the files of a projection can change while it is mounted.
+        if let Some(volumes) = &self.sandboxes[&id].volumes
+            && !volumes.values().any(MountedVolume::is_projection)
+        {
+            return Vec::new();
+        }
+        let (mounted, errors) = self.mount_each(store, world, id, false);
+        if let Some(sandbox) = self.sandboxes.get_mut(&id).map(Rc::make_mut) {
+            match &mut sandbox.volumes {
+                Some(volumes) => volumes.extend(mounted),
+                None if errors.is_empty() => {
+                    sandbox.volumes = Some(mounted);
+                    sandbox.early_volumes.clear();
+                }
+                None => sandbox.early_volumes.extend(mounted),
+            }
+        }
+        errors
+    }
+
+    /// Tries the volumes of a pod that the model has not started, except for the PVs that are not
+    /// ready on its node. Returns the messages about those that fail, and leaves none mounted.
+    pub(super) fn try_volumes(&mut self, store: &Store, world: &World, id: PodId) -> Vec<String> {
+        let (_, errors) = self.mount_each(store, world, id, true);
+        self.unmount_volumes(world, id);
+        errors
+    }
+
+    /// Mounts each volume that a container uses, whatever becomes of the others. Returns the mounted
+    /// volumes by name, and the messages about the rest.
+    fn mount_each(
         &mut self,
         store: &Store,
         world: &World,
         id: PodId,
-    ) -> Result<(), FailedMount> {
-        let (Some(sandbox), Some(node)) = (self.sandboxes.get(&id), node_of(world, id)) else {
-            return Ok(());
+        is_trial: bool,
+    ) -> (BTreeMap<String, MountedVolume>, Vec<String>) {
+        let (Some(sandbox), Some(node)) = (self.sandboxes.get(&id).cloned(), node_of(world, id))
+        else {
+            return Default::default();
         };
-        // Only the files of a projection can change while it is mounted.
-        if let Some(volumes) = &sandbox.volumes
-            && !volumes.values().any(MountedVolume::is_projection)
-        {
-            return Ok(());
-        }
-
-        let (pod, before) = (sandbox.pod.clone(), sandbox.volumes.clone());
-        let mut mounted = BTreeMap::new();
+        let pod = &sandbox.pod;
+        let before = sandbox.volumes.as_ref().unwrap_or(&sandbox.early_volumes);
+        let (mut mounted, mut failures) = (BTreeMap::new(), Vec::new());
         for volume in pod.spec().volumes() {
             let name = volume.text("/name");
             let mut uses = pod
                 .spec()
                 .all_containers()
                 .flat_map(ContainerExt::volume_uses);
-            if !uses.any(|entry| entry["name"] == name) {
+            let mounter = Mounter {
+                runtime: self,
+                store,
+                world,
+                pod,
+                node,
+                name: name.into(),
+                is_trial,
+            };
+            if !uses.any(|entry| entry["name"] == name) || (is_trial && !mounter.is_ready(volume)) {
                 continue;
             }
-            let old = before.as_ref().and_then(|volumes| volumes.get(name));
-            let new = match old {
-                Some(old) if !old.is_projection() => old.clone(),
-                _ => Mounter::new(self, store, world, &pod, node, name).mount(volume, old)?,
+            let result = match before.get(name) {
+                Some(old) if !old.is_projection() => Ok(old.clone()),
+                old => mounter.mount(volume, old),
             };
-            mounted.insert(name.to_owned(), new);
+            match result {
+                Ok(new) => drop(mounted.insert(name.to_owned(), new)),
+                Err(failure) => failures.push(failure),
+            }
         }
-        if let Some(sandbox) = self.sandboxes.get_mut(&id) {
-            Rc::make_mut(sandbox).volumes = Some(mounted);
-        }
-        Ok(())
+        (mounted, messages(failures))
     }
 
     /// Unmounts the volumes of a pod from its node. What was only in memory is lost.
@@ -191,27 +226,11 @@ struct Mounter<'a> {
     node: NodeId,
     /// What the kubelet calls the volume: by its name in the pod, until it has found its PV.
     name: String,
+    /// Whether the mount is undone at once, and so has to leave the owners of the files alone.
+    is_trial: bool,
 }
 
-impl<'a> Mounter<'a> {
-    fn new(
-        runtime: &'a mut Runtime,
-        store: &'a Store,
-        world: &'a World,
-        pod: &'a Object,
-        node: NodeId,
-        name: &str,
-    ) -> Mounter<'a> {
-        Mounter {
-            runtime,
-            store,
-            world,
-            pod,
-            node,
-            name: name.into(),
-        }
-    }
-
+impl Mounter<'_> {
     /// `old` is the same volume as it is mounted now, if it is a projection.
     fn mount(
         mut self,
@@ -291,7 +310,8 @@ impl<'a> Mounter<'a> {
         const ROOT_MODE: u32 = 0o2770;
         let context = self.pod.spec().security_context();
         let disk = self.runtime.disks.get_mut(&mount.disk);
-        let (Some(gid), Some(disk)) = (context["fsGroup"].as_u64(), disk) else {
+        let gid = context["fsGroup"].as_u64().filter(|_| !self.is_trial);
+        let (Some(gid), Some(disk)) = (gid, disk) else {
             return;
         };
         let is_done =

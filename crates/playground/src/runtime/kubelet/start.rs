@@ -11,7 +11,7 @@ use crate::json::JsonExt;
 use crate::objects::{ContainerExt, container};
 use crate::runtime::container::environment::{command, environment};
 use crate::runtime::container::file_system::file_system;
-use crate::runtime::container::{ConfigError, Log, START_ERROR, State};
+use crate::runtime::container::{CONFIG_ERROR, ConfigError, Log, START_ERROR, State};
 use crate::runtime::images::{Image, is_valid_image};
 use crate::runtime::volumes::{ContainerMountError, MountRequest, MountTable};
 use crate::runtime::{ProcessId, to_unix};
@@ -145,9 +145,7 @@ impl PodSync<'_> {
                      couldn't parse image name {image}: invalid reference format"
                 ),
             ),
-            CreateError::Config(ConfigError(message)) => {
-                ("CreateContainerConfigError", message.clone())
-            }
+            CreateError::Config(ConfigError(message)) => (CONFIG_ERROR, message.clone()),
         };
 
         let state = &self.container(index).state;

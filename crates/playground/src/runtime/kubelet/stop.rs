@@ -114,9 +114,10 @@ impl PodSync<'_> {
     }
 
     /// Ends all containers and unmounts the volumes, because the pod is being deleted or has
-    /// finished, or its node is off. It does nothing for a pod that has not run.
+    /// finished, or its node is off. It does nothing for a pod that has mounted nothing.
     pub(super) fn stop_pod(&mut self) {
-        if self.sandbox_mut().volumes.take().is_none() {
+        let early_volumes = std::mem::take(&mut self.sandbox_mut().early_volumes);
+        if self.sandbox_mut().volumes.take().is_none() && early_volumes.is_empty() {
             return;
         }
         // Only a loss of power takes the mounts of a pod that should go on.

@@ -8,11 +8,11 @@ use crate::objects::volume::mount_options;
 use crate::store::{Key, Kind, Store};
 use crate::typos::real_names;
 use serde_json::Value;
-use std::fmt::{self, Display};
+use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-/// A volume that the kubelet cannot mount. It is displayed as the message of the event.
-pub(in crate::runtime) struct FailedMount {
+/// A volume that the kubelet cannot mount.
+pub(super) struct FailedMount {
     /// The name of the volume, or of its PV once that is known.
     pub(super) volume: String,
     pub(super) error: MountError,
@@ -32,22 +32,28 @@ pub(super) enum MountError {
     SetUp(String),
 }
 
-impl Display for FailedMount {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        const RPC: &str = "rpc error: code = Internal desc = ";
-        let volume = &self.volume;
-        let (operation, prefix, reason) = match &self.error {
-            MountError::ProcessClaim(reason) => return f.write_str(&unprocessed(volume, reason)),
+/// Returns the messages of the `FailedMount` events of a pod. Each volume has its own, except that
+/// the PVCs that the kubelet cannot use share one.
+pub(super) fn messages(failures: Vec<FailedMount>) -> Vec<String> {
+    const RPC: &str = "rpc error: code = Internal desc = ";
+    let (mut messages, mut claims) = (Vec::new(), BTreeMap::new());
+    for FailedMount { volume, error } in failures {
+        let (operation, prefix, reason) = match error {
+            MountError::ProcessClaim(reason) => {
+                claims.insert(volume, reason);
+                continue;
+            }
             MountError::NewMounter(reason) => ("NewMounter initialization", "", reason),
             MountError::CsiStage(reason) => ("MountDevice", RPC, reason),
             MountError::CsiPublish(reason) => ("SetUp", RPC, reason),
             MountError::SetUp(reason) => ("SetUp", "", reason),
         };
-        write!(
-            f,
+        messages.push(format!(
             "MountVolume.{operation} failed for volume \"{volume}\" : {prefix}{reason}"
-        )
+        ));
     }
+    messages.extend(unprocessed(claims));
+    messages
 }
 
 /// Why the kubelet cannot use a PVC that exists.
@@ -59,12 +65,17 @@ pub(crate) fn claim_error(claim: &Key, reason: &str) -> String {
     format!("error processing PVC {namespace}/{name}: {reason}")
 }
 
-/// Returns the kubelet's event about a volume whose PVC it cannot use.
-pub(crate) fn unprocessed(volume: &str, error: &str) -> String {
-    format!(
-        "Unable to attach or mount volumes: unmounted volumes=[{volume}], unattached volumes=[], \
-         failed to process volumes=[{volume}]: {error}"
-    )
+/// Returns the kubelet's event about the volumes whose PVCs it cannot use, if there are any.
+/// `errors` has the error for each, by the name of the volume.
+pub(crate) fn unprocessed(errors: BTreeMap<String, String>) -> Option<String> {
+    let (volumes, errors): (Vec<_>, Vec<_>) = errors.into_iter().unzip();
+    let (volumes, errors) = (volumes.join(" "), errors.join("; "));
+    (!volumes.is_empty()).then(|| {
+        format!(
+            "Unable to attach or mount volumes: unmounted volumes=[{volumes}], \
+             unattached volumes=[], failed to process volumes=[{volumes}]: {errors}"
+        )
+    })
 }
 
 /// Returns the kubelet's error message for a failed `mount -t FORMAT OPERANDS` that printed

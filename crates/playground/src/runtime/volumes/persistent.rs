@@ -13,6 +13,7 @@ use crate::runtime::Source;
 use crate::runtime::storage::BLOCK_DEVICE;
 use crate::store::{Key, Kind, Object};
 use serde_json::Value;
+use tsunagu_model::cluster::VolumeId;
 use tsunagu_model::names::Name;
 use tsunagu_shell::{Disk, Mount, NFS};
 
@@ -50,14 +51,35 @@ impl<'a> Mounter<'a> {
         self.publish(mount, self.csi_target(), Backing::Other)
     }
 
+    /// Returns whether the kubelet would try to mount a volume now. A PVC has to be bound to a PV
+    /// that suits the node, has a driver that runs, and is attached if it needs to be.
+    pub(super) fn is_ready(&self, volume: &Value) -> bool {
+        let is_usable = |claim: Key| {
+            let (id, persistent) = self.volume_bound_to(&claim)?;
+            let labels = &self.world.node(self.node)?.labels;
+            let needs_driver = csi_source(persistent.spec()).is_some();
+            Some(
+                self.world.volume(id)?.spec.is_accessible_from(labels)
+                    && (!needs_driver || self.world.driver_of(id)?.has_provisioner)
+                    && self.world.is_disk_reachable(id, self.node),
+            )
+        };
+        self.claim_of(volume)
+            .is_none_or(|claim| is_usable(claim) == Some(true))
+    }
+
+    fn claim_of(&self, volume: &Value) -> Option<Key> {
+        let (_, claim) = self.pod.claims().find(|(own, _)| *own == volume)?;
+        Some(claim)
+    }
+
     /// Returns the PV of a volume. Fails if there is none, or if the pod uses a file system as a
     /// device or the other way round.
     fn bound_volume(&self, volume: &Value) -> Result<&'a Object, MountError> {
-        let mut claims = self.pod.claims();
-        let (_, claim) = claims
-            .find(|(own, _)| *own == volume)
+        let claim = self
+            .claim_of(volume)
             .ok_or_else(|| MountError::ProcessClaim("no PVC".into()))?;
-        let persistent = self
+        let (_, persistent) = self
             .volume_bound_to(&claim)
             .ok_or_else(|| MountError::ProcessClaim(claim_error(&claim, NOT_BOUND)))?;
 
@@ -76,13 +98,14 @@ impl<'a> Mounter<'a> {
     }
 
     /// Asks the model, since a PVC in the store may name a PV that it is not bound to.
-    fn volume_bound_to(&self, claim: &Key) -> Option<&'a Object> {
+    fn volume_bound_to(&self, claim: &Key) -> Option<(VolumeId, &'a Object)> {
         let [namespace, name] = [&*claim.namespace, &*claim.name].map(Name::new_unchecked);
         let claim = self
             .world
             .claim(self.world.claim_named(&namespace, &name)?)?;
-        let name = self.world.volume(claim.volume?)?.spec.name.as_str();
-        self.store.get(&Kind::VOLUME.key("", name))
+        let id = claim.volume?;
+        let name = self.world.volume(id)?.spec.name.as_str();
+        Some((id, self.store.get(&Kind::VOLUME.key("", name))?))
     }
 
     /// Does what `NodeStageVolume` does for a CSI volume: it finds the device of a block volume, and

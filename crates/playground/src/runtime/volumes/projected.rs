@@ -61,7 +61,8 @@ impl Mounter<'_> {
             files: BTreeMap::new(),
             default_mode: source.count("/defaultMode"),
         };
-        self.collect_files(kind, source, &mut payload)?;
+        self.collect_files(kind, source, &mut payload)
+            .map_err(MountError::SetUp)?;
         let digest = hash(&format!("{:?}", payload.files));
         let backing = Backing::Projection { digest };
         if let Some(old) = old.filter(|old| old.backing == backing) {
@@ -93,14 +94,9 @@ impl Mounter<'_> {
         kind: &str,
         source: &Value,
         payload: &mut Payload,
-    ) -> Result<(), MountError> {
+    ) -> Result<(), String> {
         match kind {
-            "projected" => {
-                let sources = source.items("/sources").iter();
-                for (kind, source) in sources.flat_map(|entry| entry.fields("")) {
-                    self.collect_files(kind, source, payload)?;
-                }
-            }
+            "projected" => self.collect_sources(source, payload)?,
             "configMap" => self.collect_entries(Kind::CONFIG_MAP, source, payload)?,
             "secret" => self.collect_entries(Kind::SECRET, source, payload)?,
             "downwardAPI" => {
@@ -118,15 +114,34 @@ impl Mounter<'_> {
         Ok(())
     }
 
+    /// Adds the files of all sources of a `projected` volume. The error names every source that
+    /// fails, in the format of `utilerrors.NewAggregate`.
+    fn collect_sources(&self, projected: &Value, payload: &mut Payload) -> Result<(), String> {
+        let mut errors = Vec::new();
+        let sources = projected.items("/sources").iter();
+        for (kind, source) in sources.flat_map(|entry| entry.fields("")) {
+            if let Err(error) = self.collect_files(kind, source, payload)
+                && !errors.contains(&error)
+            {
+                errors.push(error);
+            }
+        }
+        match &errors[..] {
+            [] => Ok(()),
+            [error] => Err(error.clone()),
+            _ => Err(format!("[{}]", errors.join(", "))),
+        }
+    }
+
     /// Adds the entries of a ConfigMap or a Secret that `items` names, or else all of them.
     fn collect_entries(
         &self,
         kind: Kind,
         source: &Value,
         payload: &mut Payload,
-    ) -> Result<(), MountError> {
-        let entries = entries(self.store, self.pod, kind, source)
-            .map_err(|missing| MountError::SetUp(missing.to_string()))?;
+    ) -> Result<(), String> {
+        let entries =
+            entries(self.store, self.pod, kind, source).map_err(|missing| missing.to_string())?;
         let items = source.items("/items");
         if items.is_empty() {
             for (key, bytes) in entries {
@@ -140,12 +155,12 @@ impl Mounter<'_> {
                 Some(bytes) => payload.add_item(item, bytes.clone()),
                 None if source["optional"] == true => {}
                 None if kind == Kind::SECRET => {
-                    let reason = format!("references non-existent secret key: {key}");
-                    return Err(MountError::SetUp(reason));
+                    return Err(format!("references non-existent secret key: {key}"));
                 }
                 None => {
-                    let reason = format!("configmap references non-existent config key: {key}");
-                    return Err(MountError::SetUp(reason));
+                    return Err(format!(
+                        "configmap references non-existent config key: {key}"
+                    ));
                 }
             }
         }
