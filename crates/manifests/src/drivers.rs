@@ -40,8 +40,9 @@ pub enum DriverFamily {
     Static,
 }
 
-/// The drivers of each family. There are wildcards, because Rook prefixes its drivers with a
-/// namespace, and the name of an NFS or host path provisioner is chosen at installation.
+/// The drivers of each family, by their default names. There are also wildcards, because Rook
+/// prefixes its drivers with a namespace, and the name of an NFS or host path provisioner can be
+/// chosen at installation.
 const DRIVERS: &[(DriverFamily, &[&str])] = &[
     (
         DriverFamily::ZonalDisk,
@@ -70,24 +71,38 @@ const DRIVERS: &[(DriverFamily, &[&str])] = &[
             "kubernetes.io/rbd",
             "kubernetes.io/vsphere-volume",
             "linodebs.csi.linode.com",
+            "openshift-storage.rbd.csi.ceph.com",
+            "rbd.csi.ceph.com",
+            "rook-ceph.rbd.csi.ceph.com",
         ],
     ),
     (
         DriverFamily::ExportableDisk,
         &["csi.vsphere.vmware.com", "driver.longhorn.io"],
     ),
-    (DriverFamily::AttachedShare, &["*cephfs.csi.ceph.com"]),
+    (
+        DriverFamily::AttachedShare,
+        &[
+            "*cephfs.csi.ceph.com",
+            "cephfs.csi.ceph.com",
+            "openshift-storage.cephfs.csi.ceph.com",
+            "rook-ceph.cephfs.csi.ceph.com",
+        ],
+    ),
     (
         DriverFamily::FileShare,
         &[
             "*nfs*",
             "blob.csi.azure.com",
+            "cluster.local/nfs-subdir-external-provisioner",
             "efs.csi.aws.com",
             "file.csi.azure.com",
             "filestore.csi.storage.gke.io",
             "fsx.csi.aws.com",
             "gcsfuse.csi.storage.gke.io",
+            "k8s-sigs.io/nfs-subdir-external-provisioner",
             "kubernetes.io/azure-file",
+            "nfs.csi.k8s.io",
             "s3.csi.aws.com",
             "smb.csi.k8s.io",
         ],
@@ -97,8 +112,13 @@ const DRIVERS: &[(DriverFamily, &[&str])] = &[
         &[
             "*hostpath*",
             "*local-path*",
+            "docker.io/hostpath",
+            "hostpath.csi.k8s.io",
+            "k8s.io/minikube-hostpath",
             "local.csi.openebs.io",
+            "microk8s.io/hostpath",
             "openebs.io/local",
+            "rancher.io/local-path",
             "topolvm.io",
             "zfs.csi.openebs.io",
         ],
@@ -164,11 +184,20 @@ pub fn regional_driver(provisioner: &str, value: &str) -> Option<&'static str> {
 
 impl DriverFamily {
     /// Returns the family of the provisioner or CSI driver with this name, or `None` if the name is
-    /// unknown.
+    /// unknown. The driver is taken to exist, so a name such as `example.com/nfs` is enough.
     pub fn of(driver: &str) -> Option<DriverFamily> {
+        DriverFamily::find(|pattern| is_match(pattern, driver))
+    }
+
+    /// Returns the family of a driver only if this is exactly the name with which it is shipped.
+    pub fn of_default_name(driver: &str) -> Option<DriverFamily> {
+        DriverFamily::find(|name| name == driver && !name.contains('*'))
+    }
+
+    fn find(is_wanted: impl Fn(&str) -> bool) -> Option<DriverFamily> {
         let (family, _) = DRIVERS
             .iter()
-            .find(|(_, names)| names.iter().any(|name| is_match(name, driver)))?;
+            .find(|(_, names)| names.iter().any(|name| is_wanted(name)))?;
         Some(*family)
     }
 
@@ -244,7 +273,10 @@ mod tests {
     fn every_known_class_has_a_known_driver() {
         assert!(known_classes().count() > 30);
         for (name, class) in known_classes() {
-            assert!(DriverFamily::of(class.provisioner).is_some(), "{name}");
+            assert!(
+                DriverFamily::of_default_name(class.provisioner).is_some(),
+                "{name}"
+            );
         }
     }
 }

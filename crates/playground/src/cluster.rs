@@ -16,6 +16,7 @@ mod drivers;
 mod evictions;
 mod fields;
 mod forward;
+mod handover;
 mod import;
 mod inspect;
 mod invariants;

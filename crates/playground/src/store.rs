@@ -22,7 +22,7 @@ pub(crate) use object::Object;
 use crate::error::{Error, Result};
 use crate::json::{JsonExt, non_empty};
 use crate::objects::values::MAX_SECONDS;
-use crate::objects::{ClaimExt, PodExt, PodSpecExt, ResourceExt, StorageExt, meta};
+use crate::objects::{ClaimExt, ClassExt, PodExt, PodSpecExt, ResourceExt, StorageExt, meta};
 use crate::seeds::{Seeds, suffix};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -167,6 +167,13 @@ impl Store {
     /// Returns the StorageClass of a PVC or a PV.
     pub(crate) fn class_of(&self, object: &Value) -> Option<&Object> {
         self.get(&Kind::CLASS.key("", object.class_name()?))
+    }
+
+    /// Returns the newest of the StorageClasses that are marked as the default.
+    pub(crate) fn default_class(&self) -> Option<&Object> {
+        self.list(Kind::CLASS)
+            .filter(|class| class.is_default_class())
+            .max_by_key(|class| (class.created_at(), class.resource_version()))
     }
 
     /// Returns whether a PVC named its StorageClass explicitly, rather than getting the default.

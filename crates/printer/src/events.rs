@@ -281,10 +281,7 @@ impl Source<'_> {
             }
             EventKind::Provisioning => {
                 add_external_provisioning_event(driver, recorder);
-                let message = format!(
-                    "External provisioner is provisioning volume for claim \"{}/{}\"",
-                    claim.namespace, claim.name
-                );
+                let message = provisioning_message(claim.namespace.as_str(), claim.name.as_str());
                 recorder.record(NORMAL, "Provisioning", driver, message);
             }
             EventKind::Provisioned => {
@@ -409,12 +406,25 @@ pub fn no_deleter_message(volume: &str, has_plugin: bool) -> String {
     format!("error getting deleter volume plugin for volume \"{volume}\": {cause}")
 }
 
-fn add_external_provisioning_event(driver: &str, recorder: &mut Recorder<'_>) {
-    let message = format!(
-        "Waiting for a volume to be created either by the external provisioner '{driver}' or \
+/// Returns the message of the `ExternalProvisioning` event, with which the PV controller hands a
+/// PVC over to a provisioner.
+#[must_use]
+pub fn external_provisioning_message(provisioner: &str) -> String {
+    format!(
+        "Waiting for a volume to be created either by the external provisioner '{provisioner}' or \
          manually by the system administrator. If volume creation is delayed, please verify that \
          the provisioner is running and correctly registered."
-    );
+    )
+}
+
+/// Returns the message of the `Provisioning` event, which precedes each attempt of a provisioner.
+#[must_use]
+pub fn provisioning_message(namespace: &str, claim: &str) -> String {
+    format!("External provisioner is provisioning volume for claim \"{namespace}/{claim}\"")
+}
+
+fn add_external_provisioning_event(driver: &str, recorder: &mut Recorder<'_>) {
+    let message = external_provisioning_message(driver);
     recorder.record(NORMAL, "ExternalProvisioning", BINDER, message);
 }
 

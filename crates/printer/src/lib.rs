@@ -15,7 +15,10 @@ pub mod manifest;
 #[cfg(feature = "yaml")]
 pub mod yaml;
 
-pub use events::{multi_attach_message, no_deleter_message, unschedulable_message};
+pub use events::{
+    external_provisioning_message, multi_attach_message, no_deleter_message, provisioning_message,
+    unschedulable_message,
+};
 pub use fields::attachment_name;
 pub use format::{age, table};
 pub use get::Resource;

@@ -55,7 +55,7 @@
 //! | Operation | Stalled by | While |
 //! |---|---|---|
 //! | `Schedule`, `Attach`, `Start` | [`obstacles`](super::obstacles) | The pod does not own the PVC of its ephemeral volume, or a driver does not run |
-//! | `CreateVolume` | [`provisioner`](super::provisioner) | The data source or a parameter is wrong |
+//! | `CreateVolume` | [`provisioner`](super::provisioner) | The provisioner does not run, or refuses the PVC |
 //! | `FinalizeVolume` | [`provisioner`](super::provisioner) | The node of a local volume is down |
 //! | `FinalizeClaim` | [`protection`](super::protection) | A finalizer holds the PVC or its pod |
 //! | `Detach` | [`forward`](super::forward) | The PV has been removed by force |

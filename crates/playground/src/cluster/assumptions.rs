@@ -153,14 +153,30 @@ fn driver_note(cluster: &Cluster, object: &Object) -> Option<Text> {
         _ => object.csi_driver()?,
     };
     if !drivers::runs(&cluster.model, driver) {
-        Some(localized!(
-            "{driver} はこのクラスターで動いていないため、ボリュームの作成もマウントもできない。disk.csi.example は使える。",
-            "{driver} does not run in this cluster, so it creates and mounts no volumes. You can use disk.csi.example."
-        ))
+        Some(absent_driver_note(driver))
     } else if driver.contains('/') && driver != NO_PROVISIONER {
         Some(provisioner_note(driver))
     } else {
         None
+    }
+}
+
+fn absent_driver_note(name: &str) -> Text {
+    if drivers::is_in_tree(name) {
+        localized!(
+            "Kubernetes 自体は {name} でボリュームを作成できない。disk.csi.example は使える。",
+            "Kubernetes itself cannot provision volumes with {name}. You can use disk.csi.example."
+        )
+    } else if drivers::can_be_declared(name) {
+        localized!(
+            "{name} は、それを PROVISIONER_NAME に指定したワークロードができるまで、ボリュームを作成しない。share.csi.example は使える。",
+            "{name} creates no volumes until a workload has it as its PROVISIONER_NAME. You can use share.csi.example."
+        )
+    } else {
+        localized!(
+            "{name} はこのクラスターで動いていないため、ボリュームの作成もマウントもできない。disk.csi.example は使える。",
+            "{name} does not run in this cluster, so it creates and mounts no volumes. You can use disk.csi.example."
+        )
     }
 }
 

@@ -15,9 +15,9 @@ pub(crate) use claims::is_custom_condition;
 use super::adapter::WorldDiff;
 use super::drivers::HOST_PATH_DELETER;
 use super::evictions::Eviction;
-use super::{Cluster, protection};
+use super::{Cluster, handover, protection};
 use crate::json::JsonExt;
-use crate::objects::{ClassExt, ResourceExt, claim, pod};
+use crate::objects::{ClassExt, ResourceExt, pod};
 use crate::store::{DeleteOptions, Key, Kind, Notice, Store};
 use serde_json::Value;
 use std::cell::OnceCell;
@@ -177,6 +177,17 @@ fn record(cluster: &mut Cluster, event: &Event) {
     if event.kind == EventKind::VolumeNotDeleted && event.refs.rule == Some(Rule::NoDeleter) {
         return volumes::record_failure(cluster, event);
     }
+    // The model has no event for the start of an attempt that fails at once.
+    if event.kind == EventKind::ProvisioningFailed {
+        let mut attempt = event.clone();
+        attempt.kind = EventKind::Provisioning;
+        record(cluster, &attempt);
+    }
+    let names = provisioner_names(cluster, event);
+    let rename = |text: &str| match &names {
+        Some((driver, provisioner)) => text.replace(driver.as_str(), provisioner),
+        None => text.to_owned(),
+    };
     let loss = claims::as_loss(cluster, event);
     for manifest in event_manifests(&cluster.model, loss.as_ref().unwrap_or(event)) {
         let about = &manifest["involvedObject"];
@@ -184,14 +195,17 @@ fn record(cluster: &mut Cluster, event: &Event) {
             continue;
         };
         let key = kind.key(about.text("/namespace"), about.text("/name"));
-        let notice = Notice {
+        let mut notice = Notice {
             is_warning: manifest["type"] == "Warning",
             reason: manifest.text("/reason"),
-            source: manifest.text("/source/component"),
+            source: &rename(manifest.text("/source/component")),
             message: manifest.text("/message").into(),
         };
         match notice.reason {
-            "ExternalProvisioning" => name_provisioner(&mut cluster.store, &key),
+            "ExternalProvisioning" if let Some((_, provisioner)) = &names => {
+                handover::annotate(&mut cluster.store, &key, provisioner);
+                notice.message = rename(&notice.message);
+            }
             "TaintManagerEviction" => cluster.mark_disruption_target(&key, Eviction::Taint),
             _ => {}
         }
@@ -199,11 +213,17 @@ fn record(cluster: &mut Cluster, event: &Event) {
     }
 }
 
-/// Annotates a PVC with the provisioner of its class, as the PV controller does to hand it over.
-fn name_provisioner(store: &mut Store, key: &Key) {
-    if let Some(class) = store.get(key).and_then(|claim| store.class_of(claim)) {
-        let provisioner = Value::from(class.provisioner());
-        let annotations = [claim::PROVISIONER, claim::BETA_PROVISIONER];
-        store.set(key, annotations.map(|field| (field, provisioner.clone())));
-    }
+/// Returns the model's driver for the class of an event's PVC, and the provisioner that the class
+/// names. They differ for regional disks, and for a stand-in.
+fn provisioner_names(cluster: &Cluster, event: &Event) -> Option<(Name, String)> {
+    let name = cluster
+        .model
+        .claim(event.refs.claim?)?
+        .spec
+        .class
+        .as_ref()?;
+    let mut classes = cluster.model.classes().iter();
+    let driver = classes.find(|class| class.name == *name)?.driver.clone();
+    let class = cluster.store.get(&Kind::CLASS.key("", name.as_str()))?;
+    Some((driver, class.provisioner().into()))
 }

@@ -34,7 +34,7 @@ struct Platforms {
     attach_limits: BTreeMap<String, u32>,
     rounds_up: DriverPattern,
     uses_smb: DriverPattern,
-    needs_node: DriverPattern,
+    node_local: BTreeMap<String, AccessModeLimit>,
     sources: Vec<(DriverPattern, Value)>,
 }
 
@@ -50,6 +50,14 @@ impl PlatformClass {
     fn kind(&self) -> Kind {
         Kind::new(self.manifest.text("/kind")).unwrap_or(Kind::CLASS)
     }
+}
+
+/// The access modes that a provisioner accepts, and its error about any other.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct AccessModeLimit {
+    pub(super) modes: Vec<Value>,
+    pub(super) error: String,
 }
 
 /// A regular expression for the names of provisioners.
@@ -203,8 +211,8 @@ pub(super) fn delete_if_replaced(cluster: &mut Cluster, key: &Key, manifest: &Va
 
 /// Installs the driver of a new StorageClass, and returns the command that creates it.
 pub(super) fn prepare_class(cluster: &mut Cluster, object: &Object) -> Command {
-    let class = convert::class(object);
-    drivers::install(cluster, class.driver.as_str());
+    let mut class = convert::class(object);
+    class.driver = drivers::install_provisioner(cluster, class.driver.as_str());
     // The model has another driver for regional disks.
     label_nodes(cluster, object.provisioner());
     Command::CreateStorageClass(class)
@@ -267,9 +275,10 @@ pub(super) fn standard_label<'a>(driver: &str, key: &'a str) -> &'a str {
     }
 }
 
-/// Returns whether a provisioner fails unless the scheduler has selected a node for the PVC.
-pub(super) fn needs_node(provisioner: &str) -> bool {
-    PLATFORMS.needs_node.matches(provisioner)
+/// Returns the access modes of a provisioner that creates a directory on the selected node, or
+/// `None` for any other provisioner.
+pub(super) fn node_local_modes(provisioner: &str) -> Option<&'static AccessModeLimit> {
+    PLATFORMS.node_local.get(provisioner)
 }
 
 /// Returns the template for the volume source of a provisioner that does not use CSI. It has

@@ -109,8 +109,15 @@ roundsUp: \bebs\b|gce-pd|gke|azure|cinder|hetzner|alibaba|digitalocean|linode|or
 # A regular expression for the provisioners whose volumes are SMB shares by default.
 usesSmb: file\.csi\.azure|azure-file|smb\.csi
 
-# A regular expression for the provisioners that fail unless the scheduler has selected a node.
-needsNode: local-path|^openebs\.io/local$
+# The provisioners that create a directory on the node that the scheduler has selected. Each accepts
+# only these access modes, and fails with this error otherwise.
+nodeLocal:
+  rancher.io/local-path:
+    modes: [ReadWriteOnce, ReadWriteOncePod]
+    error: NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes
+  openebs.io/local:
+    modes: [ReadWriteOnce]
+    error: only support ReadWriteOnce access mode
 
 # The volume source that a provisioner gives its PVs instead of `csi`. The first regular expression
 # that matches the provisioner's name applies. Variables such as `$claim` are defined in

@@ -7,29 +7,45 @@
 //! file system and regional disks.
 
 use super::protection::VOLUME_PROTECTION;
-use super::{Cluster, drivers, platforms, snapshots};
+use super::{Cluster, drivers, handover, platforms, snapshots};
 use crate::error::{nearest, suggestion};
 use crate::json::JsonExt;
-use crate::objects::{ClaimExt, ClassExt, ResourceExt, VolumeExt, volume};
+use crate::objects::{ClaimExt, ClassExt, ResourceExt, StorageExt, VolumeExt, WorkloadExt, volume};
 use crate::runtime::FILESTORE_ADDRESS;
 use crate::seeds::{hash, suffix};
 use crate::store::{Kind, Notice, Object, Store};
 use crate::typos::real_names;
 use serde_json::{Value, json};
 use tsunagu_i18n::{Text, localized};
+use tsunagu_manifests::drivers::NO_PROVISIONER;
 use tsunagu_model::cluster::{ClaimId, ControllerAction, HOSTNAME, Operation, Volume, World};
 use tsunagu_model::volume::ReclaimPolicy;
+use tsunagu_printer::provisioning_message;
 
 /// The prefix of the parameters that are for the external-provisioner, and not for the driver.
 const RESERVED: &str = "csi.storage.k8s.io/";
 
-/// Keeps the model from provisioning volumes for the PVCs that the provisioner would reject, and
+/// Why a PVC gets no volume from the provisioner of its class.
+enum Refusal {
+    /// The provisioner does not run.
+    Absent,
+    /// It has no raw block volumes, and so does not try.
+    Block,
+    /// Its attempt fails with this error.
+    Failed(String),
+}
+
+/// Keeps the model from provisioning volumes for the PVCs that no provisioner would accept, and
 /// reports why. Also stalls the deletion of a local volume while its node is down.
 pub(super) fn sync(cluster: &mut Cluster) {
     let unbound = |claim: &Object| claim.volume_name().is_none();
     for claim in cluster.store.select(Kind::CLAIM, unbound) {
-        if let Some(class) = cluster.store.class_of(&claim).cloned()
-            && drivers::runs(&cluster.model, class.provisioner())
+        // The model can assign the default class and start to provision in one step.
+        let class = match claim.class_name() {
+            Some(_) => cluster.store.class_of(&claim),
+            None => cluster.store.default_class(),
+        };
+        if let Some(class) = class.cloned()
             && let Some(id) = cluster.model.claim_id(&claim)
         {
             sync_claim(cluster, id, &claim, &class);
@@ -67,25 +83,56 @@ fn hold_local_deletions(cluster: &mut Cluster) {
 }
 
 fn sync_claim(cluster: &mut Cluster, id: ClaimId, claim: &Object, class: &Object) {
-    let error = source_error(cluster, claim, class)
-        .or_else(|| parameter_error(&cluster.model, class))
-        .or_else(|| node_error(claim, class));
+    let refusal = refusal(cluster, claim, class);
     cluster
         .model
-        .set_stalled(Operation::CreateVolume(id), error.is_some());
-    if let Some(error) = error
-        && is_requested(&cluster.model, id, claim, class)
-    {
-        let name = &class.key.name;
-        let message = format!("failed to provision volume with StorageClass \"{name}\": {error}");
-        let notice = Notice::warning(class.provisioner(), "ProvisioningFailed", message);
-        cluster.store.record_once(&claim.key, notice);
+        .set_stalled(Operation::CreateVolume(id), refusal.is_some());
+    let Some(refusal) = refusal.filter(|_| is_requested(&cluster.model, id, claim, class)) else {
+        return;
+    };
+
+    let (key, provisioner) = (&claim.key, class.provisioner());
+    handover::request(cluster, key, provisioner);
+    let message = match refusal {
+        Refusal::Absent => return,
+        Refusal::Block => format!("{provisioner} does not support block volume provisioning"),
+        Refusal::Failed(error) => {
+            let attempt = provisioning_message(&key.namespace, &key.name);
+            let notice = Notice::normal(provisioner, "Provisioning", attempt);
+            cluster.store.record_once(key, notice);
+            let name = &class.key.name;
+            format!("failed to provision volume with StorageClass \"{name}\": {error}")
+        }
+    };
+    let notice = Notice::warning(provisioner, "ProvisioningFailed", message);
+    cluster.store.record_once(key, notice);
+}
+
+/// Source: `canProvision` in sig-storage-lib-external-provisioner, for raw block volumes.
+fn refusal(cluster: &Cluster, claim: &Object, class: &Object) -> Option<Refusal> {
+    let provisioner = class.provisioner();
+    // The model itself reports on such a class.
+    if provisioner == NO_PROVISIONER {
+        return None;
     }
+    if !drivers::runs(&cluster.model, provisioner) {
+        return Some(Refusal::Absent);
+    }
+    let creates_directories =
+        || platforms::source_template(provisioner).is_some() && !drivers::is_in_tree(provisioner);
+    if claim.is_block() && creates_directories() {
+        return Some(Refusal::Block);
+    }
+    node_local_error(claim, class)
+        .or_else(|| source_error(cluster, claim, class))
+        .or_else(|| parameter_error(&cluster.model, class))
+        .map(Refusal::Failed)
 }
 
 /// Returns whether the PV controller has found no existing PV, and has asked for a new one.
 fn is_requested(world: &World, id: ClaimId, claim: &Object, class: &Object) -> bool {
-    (class.binds_immediately() || claim.selected_node().is_some())
+    claim.class_name().is_some()
+        && (class.binds_immediately() || claim.selected_node().is_some())
         && !world
             .due_actions()
             .contains(&ControllerAction::SyncClaim(id))
@@ -112,10 +159,17 @@ fn parameter_error(world: &World, class: &Object) -> Option<String> {
 }
 
 /// Source: `Provision` of the Local Path Provisioner and of OpenEBS Hostpath.
-fn node_error(claim: &Object, class: &Object) -> Option<String> {
-    let lacks_node = class.binds_immediately() && claim.selected_node().is_none();
-    (lacks_node && platforms::needs_node(class.provisioner()))
-        .then(|| "configuration error, no node was specified".into())
+fn node_local_error(claim: &Object, class: &Object) -> Option<String> {
+    let limit = platforms::node_local_modes(class.provisioner())?;
+    let modes = claim.items("/spec/accessModes");
+    if claim.selector().is_object() {
+        Some("claim.Spec.Selector is not supported".into())
+    } else if modes.iter().any(|mode| !limit.modes.contains(mode)) {
+        Some(limit.error.clone())
+    } else {
+        let lacks_node = class.binds_immediately() && claim.selected_node().is_none();
+        lacks_node.then(|| "configuration error, no node was specified".into())
+    }
 }
 
 /// Returns notes for the reader if a StorageClass has an unknown reserved parameter, which makes

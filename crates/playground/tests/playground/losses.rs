@@ -193,7 +193,7 @@ impl Volume {
         match access {
             Access::Writable | Access::ReadOnlyClaim => true,
             Access::ReadOnlyMount => !self.raw,
-            Access::ReadOnlyOption => !is_host_path && self.class != "rbd",
+            Access::ReadOnlyOption => !is_host_path && self.class != "thin",
         }
     }
 

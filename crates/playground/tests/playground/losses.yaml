@@ -43,7 +43,7 @@ volumes:
   - {source: &disk {csi: {driver: disk.csi.example, volumeHandle: a}}, mode: ReadWriteMany, losses: 'writers - writers writers - deleted deleted deleted - -'}
   - {source: *disk, mode: ReadOnlyMany, losses: 'writers - writers writers - deleted deleted deleted - -'}
   # Kubernetes itself deletes the disk of an in-tree plugin, without the external finalizer.
-  - {class: rbd, provisioner: kubernetes.io/rbd, mode: ReadWriteOnce, losses: '- - writers writers - deleted deleted deleted - -'}
+  - {class: thin, provisioner: kubernetes.io/vsphere-volume, mode: ReadWriteOnce, losses: '- - writers writers - deleted deleted deleted - -'}
   # A pod that asks for a raw device on several nodes has to coordinate them itself.
   - {class: gp2, mode: ReadWriteOnce, raw: true, losses: '- - writers writers - deleted deleted deleted - deleted'}
   - {class: gp2, mode: ReadWriteMany, raw: true, losses: '- - detached detached - deleted deleted deleted - deleted'}

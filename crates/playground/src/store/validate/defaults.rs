@@ -8,7 +8,7 @@ use super::paths::lookup;
 use super::rules::{Action, RULES, operand};
 use super::{limit_ranges, pods};
 use crate::json::{JsonExt, non_empty, plain};
-use crate::objects::{ClassExt, ResourceExt, StorageExt, claim, meta, service};
+use crate::objects::{StorageExt, claim, meta, service};
 use crate::store::schema::{Field, Shape, Type};
 use crate::store::{Key, Kind, Store};
 use base64::Engine;
@@ -59,11 +59,8 @@ pub(super) fn set_default_class(store: &Store, claim: &mut Value) {
     if claim.class_name().is_some() {
         return;
     }
-    let newest = store
-        .list(Kind::CLASS)
-        .filter(|class| class.is_default_class())
-        .max_by_key(|class| (class.created_at(), class.resource_version()));
-    claim.set_default(claim::CLASS_NAME, newest.map(|class| &*class.key.name));
+    let name = store.default_class().map(|class| &*class.key.name);
+    claim.set_default(claim::CLASS_NAME, name);
 }
 
 /// Labels the pod template of a new Job with the Job's name and UID, and makes the Job's selector
