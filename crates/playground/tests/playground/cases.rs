@@ -91,3 +91,8 @@ fn fidelity_2() {
 fn fidelity_3() {
     check("fidelity-3");
 }
+
+#[test]
+fn fidelity_4() {
+    check("fidelity-4");
+}
