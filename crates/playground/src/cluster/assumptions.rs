@@ -152,7 +152,7 @@ fn driver_note(cluster: &Cluster, object: &Object) -> Option<Text> {
         Kind::CSI_DRIVER => &object.key.name,
         _ => object.csi_driver()?,
     };
-    if !drivers::runs(&cluster.model, driver) {
+    if !drivers::exists(&cluster.model, driver) {
         Some(absent_driver_note(driver))
     } else if driver.contains('/') && driver != NO_PROVISIONER {
         Some(provisioner_note(driver))

@@ -212,7 +212,11 @@ pub(super) fn delete_if_replaced(cluster: &mut Cluster, key: &Key, manifest: &Va
 /// Installs the driver of a new StorageClass, and returns the command that creates it.
 pub(super) fn prepare_class(cluster: &mut Cluster, object: &Object) -> Command {
     let mut class = convert::class(object);
-    class.driver = drivers::install_provisioner(cluster, class.driver.as_str());
+    if drivers::exists(&cluster.model, object.provisioner()) {
+        drivers::install(cluster, class.driver.as_str());
+    } else {
+        class.driver = drivers::install_stand_in(cluster, object.provisioner());
+    }
     // The model has another driver for regional disks.
     label_nodes(cluster, object.provisioner());
     Command::CreateStorageClass(class)

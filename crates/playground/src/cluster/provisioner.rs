@@ -115,7 +115,7 @@ fn refusal(cluster: &Cluster, claim: &Object, class: &Object) -> Option<Refusal>
     if provisioner == NO_PROVISIONER {
         return None;
     }
-    if !drivers::runs(&cluster.model, provisioner) {
+    if !drivers::exists(&cluster.model, provisioner) {
         return Some(Refusal::Absent);
     }
     let creates_directories =
