@@ -1,7 +1,14 @@
 // The figures on a small phone, with real touches: they stay still, and the chapter's demo fits.
 import assert from 'node:assert/strict';
-import { CONTROLS, hurryToResult, maxHeights, openFigure, selectedFigures } from './figures.mjs';
-import { distribute, sample, test } from './harness.mjs';
+import {
+  CONTROLS,
+  hurryToResult,
+  lessons,
+  maxHeights,
+  openFigure,
+  selectedFigures,
+} from './figures.mjs';
+import { distribute, ready, sample, site, test } from './harness.mjs';
 
 const viewport = { width: 375, height: 667 };
 const phone = { viewport, hasTouch: true, isMobile: true, reducedMotion: 'reduce' };
@@ -105,6 +112,45 @@ test(
     assert.deepEqual(problems, []);
   },
 );
+
+for (const reducedMotion of ['reduce', 'no-preference'])
+  test(
+    `a tap on raised feedback or on the text around it puts it back (${reducedMotion})`,
+    { ...phone, reducedMotion, url: '/page/en/volumes/' },
+    async ({ page }) => {
+      for (const distanceAbove of [-20, 40]) {
+        const figure = await openFigure(page, 'attach-mount');
+        const control = figure.locator('.suggested');
+        await control.evaluate(control => control.scrollIntoView({ block: 'end' }));
+        await page.evaluate(() => new Promise(requestAnimationFrame));
+        await control.tap();
+        const raised = figure.locator('[data-raised]');
+        const { x, y } = await raised.boundingBox();
+        await page.touchscreen.tap(x + 4, y - distanceAbove);
+        await raised.waitFor({ state: 'detached' });
+      }
+    },
+  );
+
+for (const lang of ['ja', 'en'])
+  test(
+    `feedback never covers the site's header, ${lang}`,
+    { ...phone, viewport: { width: 375, height: 560 } },
+    async ({ page }) => {
+      for (const path of ['', ...sample(Object.keys(lessons), 3).map(lesson => `${lesson}/`)]) {
+        await page.goto(`${site().url}/page/${lang}/${path}`);
+        await ready(page);
+        const figure = page.locator('[data-figure]').first();
+        const header = await page.locator('.banner').boundingBox();
+        for (let step = 0; step < 3 && (await figure.locator('.suggested').count()); step++) {
+          // A real tap could need a scroll, which would move the header off the screen.
+          await figure.locator('.suggested').first().dispatchEvent('click');
+          const { y } = await figure.locator('.feedback').boundingBox();
+          assert.ok(y >= header.y + header.height, `${path}: the feedback starts at ${y} px`);
+        }
+      }
+    },
+  );
 
 const laptop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
 
