@@ -1,6 +1,8 @@
 // Visual checks: overflow, phones, touch target sizes and forced colors.
 import assert from 'node:assert/strict';
+import { assertFitsViewport } from './accessibility.mjs';
 import {
+  clocks,
   layoutProblems,
   lessons,
   linesOf,
@@ -15,6 +17,7 @@ import {
   openSlowly,
   ready,
   sample,
+  site,
   test,
   volumesFigure,
 } from './harness.mjs';
@@ -38,6 +41,52 @@ for (const [{ width, lang }, slugs] of distribute(sample(Object.keys(lessons), 4
     },
   );
 }
+
+for (const lang of ['ja', 'en'])
+  test(
+    `on a phone, every value of a table has the heading of its column, ${lang}`,
+    { viewport: { width: 320, height: 667 }, javaScriptEnabled: false },
+    async ({ page }) => {
+      for (const path of [...Object.keys(lessons), 'rules']) {
+        await page.goto(`${site().url}/page/${lang}/${path}/`);
+        const unlabeled = await page.evaluate(() => {
+          for (const details of document.querySelectorAll('details')) details.open = true;
+          const hasHeading = cell =>
+            cell.closest('table').tHead.checkVisibility() ||
+            /^".+"$/.test(getComputedStyle(cell, '::before').content);
+          return [...document.querySelectorAll('tbody td + td')]
+            .filter(cell => !cell.closest('.figure') && !hasHeading(cell))
+            .map(cell => cell.textContent);
+        });
+        assert.deepEqual(unlabeled, [], path);
+        await assertFitsViewport(page, path);
+      }
+    },
+  );
+
+test(
+  'the tokens of a paused figure follow it when the window is narrowed',
+  { url: '/page/ja/rollout/', viewport: { width: 704, height: 900 } },
+  async ({ page }) => {
+    const figure = await openFigure(page, 'rollout', 'ja');
+    await figure.locator(clocks.rollout[0]).click();
+    await figure.evaluate(async root => {
+      window.frameTime = 20;
+      const isOnRight = token =>
+        getComputedStyle(token).opacity === '1' && token.getBoundingClientRect().left > 400;
+      while (![...root.querySelectorAll('.motion i')].some(isOnRight))
+        await new Promise(requestAnimationFrame);
+      root.querySelector('[data-action="play"]').click();
+    });
+    await page.locator('[data-playback="paused"] .motion i').first().waitFor();
+    await page.setViewportSize({ width: 360, height: 900 });
+    await assertFitsViewport(page);
+    await page.waitForFunction(() => {
+      const tokens = [...document.querySelectorAll('[data-figure="rollout"] .motion i')];
+      return tokens.length && tokens.every(token => token.getBoundingClientRect().right < 360);
+    });
+  },
+);
 
 for (const lang of ['ja', 'en']) {
   test(

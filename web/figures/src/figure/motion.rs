@@ -8,9 +8,10 @@
 //! A *token* is a small marker that moves across the picture, for example to show a request on its
 //! way to a node. Its *route* is the list of elements that it passes through.
 
+use gloo::events::EventListener;
 use gloo::utils::{document, window};
 use js_sys::{Array, JSON};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};
@@ -214,6 +215,7 @@ struct Run {
     animator: Rc<Animator>,
     /// The ID and the callback of the `requestAnimationFrame` request that starts the cues.
     frame: Option<(i32, Closure<dyn FnMut()>)>,
+    _on_resize: EventListener,
 }
 
 impl Run {
@@ -226,23 +228,29 @@ impl Run {
             props,
             animations: RefCell::default(),
             off_screen: RefCell::default(),
+            width: Cell::default(),
         });
+        let on_resize = EventListener::new(&window(), "resize", {
+            let animator = animator.clone();
+            move |_| animator.follow_width()
+        });
+        let mut run = Run {
+            animator: animator.clone(),
+            frame: None,
+            _on_resize: on_resize,
+        };
         // These cues continue the previous run's animations, so start them now to avoid a frame
         // without them.
         if animator.props.elapsed > 0 {
-            animator.clone().play();
-            let frame = None;
-            return Some(Run { animator, frame });
+            animator.play();
+            return Some(run);
         }
         // Measuring the elements forces a layout, so wait for the next frame, which needs a layout
         // anyway.
-        let on_frame = Closure::once({
-            let animator = animator.clone();
-            move || animator.play()
-        });
+        let on_frame = Closure::once(move || animator.play());
         let id = window().request_animation_frame(on_frame.as_ref().unchecked_ref());
-        let frame = Some((id.ok()?, on_frame));
-        Some(Run { animator, frame })
+        run.frame = Some((id.ok()?, on_frame));
+        Some(run)
     }
 }
 
@@ -260,6 +268,8 @@ struct Animator {
     props: MotionProps,
     animations: RefCell<Vec<Animation>>,
     off_screen: RefCell<Option<ViewportObserver>>,
+    /// The width of the layer when the routes were measured, in pixels.
+    width: Cell<Option<i32>>,
 }
 
 impl Animator {
@@ -277,6 +287,7 @@ impl Animator {
         }));
         // Measure everything before the first token changes the DOM.
         let routes: Vec<_> = cues.iter().map(|cue| self.measure(cue)).collect();
+        self.width.set(Some(self.layer.client_width()));
         for (cue, points) in cues.iter().zip(routes) {
             match &cue.effect {
                 Effect::Change { selector, from } => {
@@ -313,6 +324,18 @@ impl Animator {
         };
         self.off_screen
             .replace(ViewportObserver::on_leave(&self.layer, stop));
+    }
+
+    /// Ends the animations if their routes were measured for another width. Paused tokens are
+    /// placed again.
+    fn follow_width(self: &Rc<Animator>) {
+        let width = self.layer.client_width();
+        if self.width.get().is_some_and(|measured| measured != width) {
+            self.stop();
+            if self.props.is_paused {
+                self.clone().play();
+            }
+        }
     }
 
     fn stop(&self) {
