@@ -24,6 +24,7 @@ mod texts;
 
 pub use localized::Text;
 use strum::IntoStaticStr;
+pub use texts::TextKey;
 
 /// A display language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]

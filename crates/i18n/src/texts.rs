@@ -2,6 +2,13 @@
 //! error.
 
 use crate::Lang;
+use core::fmt::Debug;
+
+/// A variant of any enum that [`texts!`](crate::texts!) defines.
+pub trait TextKey: Copy + Debug + 'static {
+    /// Returns the text in the given language.
+    fn text(self, lang: Lang) -> &'static str;
+}
 
 /// Defines an enum whose variants are texts: `Name: "日本語", "English";`.
 #[macro_export]
@@ -30,6 +37,12 @@ macro_rules! texts {
                     $($name::$variant => [$ja, $en],)*
                 };
                 translations[lang as usize]
+            }
+        }
+
+        impl $crate::TextKey for $name {
+            fn text(self, lang: $crate::Lang) -> &'static str {
+                $name::text(self, lang)
             }
         }
     };

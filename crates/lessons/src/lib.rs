@@ -28,6 +28,7 @@ pub mod pv_binding;
 pub mod quorum;
 pub mod reclaim;
 pub mod rollout;
+pub mod truth;
 pub mod volumes;
 
 mod verdict;
