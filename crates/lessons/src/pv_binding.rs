@@ -154,6 +154,15 @@ pub enum UserAction {
     SelectOption(Field, usize),
 }
 
+/// Returns the index in [`VOLUMES`] of the PV that the last of these actions has checked, if any.
+#[must_use]
+pub const fn inspected(actions: &[UserAction]) -> Option<usize> {
+    match actions.last() {
+        Some(&UserAction::CheckVolume(index)) => Some(index),
+        _ => None,
+    }
+}
+
 impl Request {
     /// Applies an action to the request.
     pub fn apply(&mut self, action: &UserAction) {

@@ -18,6 +18,8 @@ mod announcement;
 pub(crate) mod clock;
 mod demo;
 mod drag;
+#[cfg(test)]
+pub(crate) mod exploration;
 mod feedback;
 mod frame;
 mod hint;
@@ -37,8 +39,8 @@ pub(crate) use frame::{failure_props, frame, screen, verdict_props};
 pub(crate) use hint::Hint;
 pub(crate) use settings::{SettingChoices, SettingOption};
 #[cfg(test)]
-pub(crate) use state::Tool;
-pub(crate) use state::{Action, Context, Playback, State, View};
+pub(crate) use state::{Action, Playback, Tool};
+pub(crate) use state::{Context, State, View};
 
 use serde::Serialize;
 use tsunagu_i18n::Lang;
@@ -65,6 +67,8 @@ pub struct Figure {
     pub hints: fn(&str) -> Vec<HintStep>,
     #[cfg(test)]
     pub(crate) script: fn(Lang) -> String,
+    #[cfg(test)]
+    pub(crate) explore: fn() -> exploration::Report,
 }
 
 /// The state of a figure after following one hint, for tests in other crates.
@@ -101,6 +105,8 @@ macro_rules! figure {
             },
             #[cfg(test)]
             script: |lang| $crate::figure::testing::script($opening, lang),
+            #[cfg(test)]
+            explore: || $crate::figure::exploration::explore($opening),
         }
     }};
 }

@@ -17,13 +17,11 @@ use settings::{DelaySlider, SettingsPanel};
 use std::cell::OnceCell;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::template::fill;
-use tsunagu_lessons::node_failure::simulation::{FixResult, Risk, Simulation};
+use tsunagu_lessons::node_failure::simulation::{FixResult, Simulation};
 use tsunagu_lessons::node_failure::text::{self as messages, Discovery, Label};
 use tsunagu_lessons::node_failure::trace::WaitReason;
 use tsunagu_lessons::node_failure::{END, FigureState, Guess, QUIZ, Scene};
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_model::cluster::Damage;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 use yew::prelude::*;
 
@@ -179,45 +177,27 @@ impl State for NodeFailure {
             Discovery::Taint => outage.fix == Fix::Taint,
             Discovery::Repair => outage.fix == Fix::Repair,
             Discovery::TwoWriters => {
-                outage.failure == Failure::Network
-                    && result().risk == Risk::Damage(Damage::ConcurrentWriters)
+                outage.failure == Failure::Network && result().outcome.writers > 1
             }
             Discovery::Unaided => outage.shared && result().recovers_unaided(),
         }
     }
 
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
-        let outage = self.choices.outage;
-        let with_fix = |fix| Outage { fix, ..QUIZ };
-        let goal = match discovery {
+        if discovery == Discovery::Guess {
             // The quiz highlights all of its answers, so as not to reveal the right one.
-            Discovery::Guess => {
-                return Some(Hint::click(
-                    Click::Guess(Guess::Never),
-                    discovery.text(lang),
-                ));
-            }
-            Discovery::ForceDelete => with_fix(Fix::ForceDelete),
-            Discovery::Taint => with_fix(Fix::Taint),
-            Discovery::Repair => with_fix(Fix::Repair),
-            Discovery::TwoWriters => {
-                Outage::new(Workload::StatefulSet, Failure::Network, Fix::Taint)
-            }
-            Discovery::Unaided => Outage {
-                workload: Workload::Deployment,
-                shared: true,
-                ..QUIZ
-            },
-        };
-        let ahead = single_changes(outage, goal, lang);
-        // The figure opens with the settings of the quiz.
-        let back = single_changes(outage, QUIZ, lang);
-        if ahead.iter().any(|change| back.contains(change)) {
-            return None;
+            return Some(Hint::click(Click::Guess(Guess::Never), discovery, lang));
         }
-        let &(next, label) = ahead.first()?;
-        let text = fill(discovery.text(lang), &[("control", label)]);
-        Some(Hint::click(Click::Select(next), text))
+        let (ahead, back) = changes_toward(discovery, self.choices.outage, lang);
+        let &(next, label) = ahead.first().filter(|_| back.is_empty())?;
+        Some(Hint::click(Click::Select(next), discovery, lang).with(&[("control", label)]))
+    }
+
+    fn restart_hint(&self, discovery: Discovery, lang: Lang) -> Hint<Click> {
+        match changes_toward(discovery, self.choices.outage, lang).1[..] {
+            [(next, label)] => Hint::setting(Click::Select(next), label, lang),
+            _ => Hint::reset(lang),
+        }
     }
 
     fn view(&self, context: &Context<Click>) -> View {
@@ -275,8 +255,40 @@ impl State for NodeFailure {
     }
 }
 
-/// Returns each outage that one click brings closer to `goal`, with the label of that control.
-fn single_changes(outage: Outage, goal: Outage, lang: Lang) -> Vec<(Outage, &'static str)> {
+/// The outage that one click selects, and the label of that control.
+type Change = (Outage, &'static str);
+
+/// Returns the clicks that lead from an outage to a discovery: those that try something new, and
+/// those that restore a setting of the quiz, with which the figure opens.
+fn changes_toward(discovery: Discovery, outage: Outage, lang: Lang) -> (Vec<Change>, Vec<Change>) {
+    let with_fix = |fix| Outage { fix, ..QUIZ };
+    let goal = match discovery {
+        Discovery::Guess => QUIZ,
+        Discovery::ForceDelete => with_fix(Fix::ForceDelete),
+        Discovery::Taint => with_fix(Fix::Taint),
+        Discovery::Repair => with_fix(Fix::Repair),
+        Discovery::TwoWriters => Outage {
+            // Nothing replaces a bare pod, so it never has a rival.
+            workload: match outage.workload {
+                Workload::Pod => QUIZ.workload,
+                owner => owner,
+            },
+            failure: Failure::Network,
+            fix: Fix::Taint,
+            ..outage
+        },
+        Discovery::Unaided => Outage {
+            workload: Workload::Deployment,
+            shared: true,
+            ..QUIZ
+        },
+    };
+    let back = single_changes(outage, QUIZ, lang);
+    (single_changes(outage, goal, lang).into_iter()).partition(|change| !back.contains(change))
+}
+
+/// Returns each click that brings an outage closer to `goal`.
+fn single_changes(outage: Outage, goal: Outage, lang: Lang) -> Vec<Change> {
     let Outage {
         failure,
         fix,
@@ -300,43 +312,67 @@ fn single_changes(outage: Outage, goal: Outage, lang: Lang) -> Vec<(Outage, &'st
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::testing::explore;
+    use crate::figure::exploration::Explorable;
     use crate::figure::{Action, Demo, Tool};
-    use tsunagu_lessons::node_failure::{MAX_FIX_DELAY_MINUTES, fix_delay, outages};
+    use messages::truth;
+    use std::hash::Hash;
+    use tsunagu_lessons::node_failure::{MAX_FIX_DELAY_MINUTES, fix_delay};
+    use tsunagu_lessons::truth::Check;
     use tsunagu_model::time::Millis;
     use yew::Reducible;
 
+    impl Explorable for NodeFailure {
+        fn clicks(&self, _: Option<&Clock>) -> Vec<Click> {
+            let outage = self.choices.outage;
+            let mut outages = Vec::from_iter(
+                self.scene
+                    .fixes()
+                    .iter()
+                    .map(|&fix| Outage { fix, ..outage }),
+            );
+            match self.scene {
+                Scene::Downtime if self.choices.guess.is_none() => {
+                    return Guess::ALL.map(Click::Guess).into();
+                }
+                Scene::Downtime | Scene::Failover => {}
+                Scene::Full => {
+                    let delays = (0..=MAX_FIX_DELAY_MINUTES).map(fix_delay);
+                    outages.extend(delays.map(|fix_delay| Outage {
+                        fix_delay,
+                        ..outage
+                    }));
+                    outages.extend(Workload::ALL.map(|workload| Outage { workload, ..outage }));
+                    outages.extend(Failure::ALL.map(|failure| Outage { failure, ..outage }));
+                    outages.push(Outage {
+                        shared: !outage.shared,
+                        ..outage
+                    });
+                }
+            }
+            outages.retain(|&it| it != outage);
+            outages.into_iter().map(Click::Select).collect()
+        }
+
+        fn situation(&self) -> impl Hash {
+            (self.choices.outage, self.choices.guess.map(Guess::minutes))
+        }
+
+        fn check_verdict(&self, clock: Option<&Clock>) -> Vec<Check> {
+            match clock {
+                Some(_) => {
+                    truth::check(self.simulation(), self.choices.guess, self.choices.elapsed)
+                }
+                None => vec![truth::check_quiz(self.simulation())],
+            }
+        }
+
+        fn check_hint(&self, hint: &Hint<Click>, after: &Self) -> Option<Check> {
+            hint.check::<Discovery, _>(&self.choices, &after.choices)
+        }
+    }
+
     fn opening(scene: Scene) -> NodeFailure {
         NodeFailure::new(scene, FigureState::default())
-    }
-
-    #[test]
-    fn the_hints_of_a_small_figure_work_in_every_state() {
-        let fixes = Scene::Failover
-            .fixes()
-            .iter()
-            .map(|&fix| Click::Select(Outage { fix, ..QUIZ }));
-        explore(
-            opening(Scene::Failover),
-            &Vec::from_iter(fixes),
-            State::permalink,
-        );
-        explore(
-            opening(Scene::Downtime),
-            &Guess::ALL.map(Click::Guess),
-            State::permalink,
-        );
-    }
-
-    #[test]
-    fn the_hints_end_from_every_outage_with_the_shortest_and_the_longest_delay() {
-        let delays = [0, MAX_FIX_DELAY_MINUTES].map(fix_delay);
-        for outage in outages()
-            .into_iter()
-            .filter(|it| delays.contains(&it.fix_delay))
-        {
-            Demo::after(opening(Scene::Full), [Click::Select(outage)]).follow();
-        }
     }
 
     #[test]

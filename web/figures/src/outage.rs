@@ -73,7 +73,7 @@ impl State for Inquiry {
 
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
         let click = self.untried_order().unwrap_or(Click::Inspect(CAUSE));
-        Some(Hint::click(click, discovery.text(lang)))
+        Some(Hint::click(click, discovery, lang))
     }
 
     fn motion(&self, _: Option<&Clock>) -> Vec<Cue> {
@@ -179,19 +179,34 @@ fn dashboard(status: &Status, lang: Lang) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::Demo;
-    use crate::figure::testing::explore;
+    use crate::figure::exploration::Explorable;
+    use messages::truth;
+    use std::hash::Hash;
     use tsunagu_lessons::outage::inquiry::PATH;
+    use tsunagu_lessons::truth::Check;
 
-    #[test]
-    fn the_hints_work_in_every_state() {
-        let orders = Shop::ALL.map(Click::Order);
-        let clicks = [&orders[..], &PATH.map(Click::Inspect)].concat();
-        let tried =
-            |inquiry: &Inquiry| Vec::from_iter(clicks.iter().map(|&it| inquiry.has_tried(it)));
-        explore(Inquiry::default(), &orders, tried);
-        // The parts are drawn only after both orders.
-        let ordered = Demo::after(Inquiry::default(), orders).state.clone();
-        explore(ordered, &clicks, tried);
+    impl Explorable for Inquiry {
+        fn clicks(&self, _: Option<&Clock>) -> Vec<Click> {
+            let parts = PATH.into_iter().filter(|_| self.untried_order().is_none());
+            (Shop::ALL.into_iter().map(Click::Order))
+                .chain(parts.map(Click::Inspect))
+                .collect()
+        }
+
+        fn situation(&self) -> impl Hash {
+            Vec::from_iter(self.clicks(None).into_iter().map(|it| self.has_tried(it)))
+        }
+
+        fn check_verdict(&self, _: Option<&Clock>) -> Vec<Check> {
+            truth::check(Shop::ALL.map(status), self.last())
+        }
+
+        fn check_hint(&self, hint: &Hint<Click>, after: &Self) -> Option<Check> {
+            hint.check::<Discovery, _>(self, after)
+        }
+
+        fn is_solved(&self) -> bool {
+            Inquiry::is_solved(self)
+        }
     }
 }

@@ -6,14 +6,13 @@ mod volumes;
 use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_props};
 use crate::storage::Orders;
 use manifests::Manifests;
-use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::pv_binding::static_provisioning::{
     Field, MatchResult, Outcome, Request, VOLUMES, VolumeMatch,
 };
 use tsunagu_lessons::pv_binding::text::{self as messages, Discovery, Label};
-use tsunagu_lessons::pv_binding::{RESTORED_VOLUME, Scene, UserAction};
+use tsunagu_lessons::pv_binding::{RESTORED_VOLUME, Scene, UserAction, inspected};
 use tsunagu_model::cluster::Rule;
 use tsunagu_model::volume::AccessMode;
 use tsunagu_ui::components::FileDisk;
@@ -64,10 +63,7 @@ impl PvBinding {
 
     /// Returns the index of the PV that the reader has just clicked, if any.
     fn inspected(&self) -> Option<usize> {
-        match self.clicks.last() {
-            Some(&UserAction::CheckVolume(index)) => Some(index),
-            _ => None,
-        }
+        inspected(&self.clicks)
     }
 }
 
@@ -160,32 +156,7 @@ impl State for PvBinding {
     }
 
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<UserAction>> {
-        let size = |size: &str| UserAction::SetSize(size.into());
-        let mode = |mode: AccessMode| UserAction::SetAccessMode(mode as usize);
-        let set = |field: Field, value| {
-            let index = field.options().iter().position(|&it| it == value);
-            UserAction::SelectOption(field, index.expect("the field has this option"))
-        };
-        let [now, later] = ["Immediate", "WaitForFirstConsumer"].map(|it| set(Field::Binding, it));
-        let (once, manual) = (mode(AccessMode::ReadWriteOnce), set(Field::Class, "manual"));
-        // A discovery needs some fields to keep their opening values, and then some clicks.
-        let (kept, clicks) = match discovery {
-            Discovery::ExactSize => (vec![], vec![size("10G")]),
-            Discovery::TooSmall => (vec![], vec![size("10Gi")]),
-            Discovery::Provisioned => (vec![], vec![set(Field::Class, "")]),
-            Discovery::NoClass => (vec![], vec![set(Field::Class, "\"\"")]),
-            Discovery::WrongNode => (vec![now], vec![set(Field::Node, "node-b")]),
-            Discovery::RightNode => (vec![], vec![later, set(Field::Node, "node-b")]),
-            Discovery::Outranked => (
-                vec![size("10Gi"), once, manual, now],
-                vec![UserAction::CheckVolume(2)],
-            ),
-            Discovery::SizeOnly => (vec![size("10Gi"), once, manual], vec![later]),
-            Discovery::Unsupported => (
-                vec![size("10Gi")],
-                vec![set(Field::Class, ""), mode(AccessMode::ReadWriteMany)],
-            ),
-        };
+        let (kept, clicks) = route(discovery);
         if !kept.iter().all(|field| self.request.is_unchanged_by(field)) {
             return None;
         }
@@ -194,8 +165,21 @@ impl State for PvBinding {
             _ => !(self.has_selection() && self.request.is_unchanged_by(click)),
         })?;
         let label = manifests::option(&click, lang).label;
-        let text = fill(discovery.text(lang), &[("control", &label)]);
-        Some(Hint::click(click, text))
+        let text = match click {
+            UserAction::SelectOption(Field::Node, _) => Discovery::WrongNode,
+            _ => discovery,
+        };
+        Some(Hint::click(click, text, lang).with(&[("control", &label)]))
+    }
+
+    fn restart_hint(&self, discovery: Discovery, lang: Lang) -> Hint<UserAction> {
+        let (kept, _) = route(discovery);
+        match kept.iter().find(|it| !self.request.is_unchanged_by(it)) {
+            Some(click) => {
+                Hint::setting(click.clone(), &manifests::option(click, lang).label, lang)
+            }
+            None => Hint::reset(lang),
+        }
     }
 
     fn view(&self, context: &Context<UserAction>) -> View {
@@ -235,6 +219,36 @@ impl State for PvBinding {
     }
 }
 
+/// Returns what a discovery needs: the clicks that select the opening values that some fields must
+/// keep, and then the clicks that make the discovery.
+fn route(discovery: Discovery) -> (Vec<UserAction>, Vec<UserAction>) {
+    let size = |size: &str| UserAction::SetSize(size.into());
+    let mode = |mode: AccessMode| UserAction::SetAccessMode(mode as usize);
+    let set = |field: Field, value| {
+        let index = field.options().iter().position(|&it| it == value);
+        UserAction::SelectOption(field, index.expect("the field has this option"))
+    };
+    let [now, later] = ["Immediate", "WaitForFirstConsumer"].map(|it| set(Field::Binding, it));
+    let (once, manual) = (mode(AccessMode::ReadWriteOnce), set(Field::Class, "manual"));
+    match discovery {
+        Discovery::ExactSize => (vec![], vec![size("10G")]),
+        Discovery::TooSmall => (vec![], vec![size("10Gi")]),
+        Discovery::Provisioned => (vec![], vec![set(Field::Class, "")]),
+        Discovery::NoClass => (vec![], vec![set(Field::Class, "\"\"")]),
+        Discovery::WrongNode => (vec![now], vec![set(Field::Node, "node-b")]),
+        Discovery::RightNode => (vec![], vec![later, set(Field::Node, "node-b")]),
+        Discovery::Outranked => (
+            vec![size("10Gi"), once, manual, now],
+            vec![UserAction::CheckVolume(2)],
+        ),
+        Discovery::SizeOnly => (vec![size("10Gi"), once, manual], vec![later]),
+        Discovery::Unsupported => (
+            vec![size("10Gi")],
+            vec![set(Field::Class, ""), mode(AccessMode::ReadWriteMany)],
+        ),
+    }
+}
+
 /// Renders the volume that the pod gets, if any, with what is on it.
 fn seen_by_pod(outcome: Option<Outcome>, lang: Lang) -> Html {
     let volume = match outcome {
@@ -257,24 +271,48 @@ fn seen_by_pod(outcome: Option<Outcome>, lang: Lang) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::Demo;
-    use crate::figure::testing::explore;
+    use crate::figure::Clock;
+    use crate::figure::exploration::Explorable;
+    use crate::figure::{Action, Demo};
+    use messages::truth;
+    use std::hash::Hash;
     use std::rc::Rc;
+    use tsunagu_lessons::truth::Check;
 
-    #[test]
-    fn the_hints_work_in_every_state() {
-        for scene in Scene::ALL {
-            assert!(
-                scene == Scene::Full || scene.controls().len() <= 4,
-                "{scene:?}"
-            );
-            explore(PvBinding::new(scene, Vec::new()), &scene.controls(), |it| {
-                (
-                    format!("{:?}", it.request),
-                    it.inspected(),
-                    it.clicks.is_empty(),
-                )
-            });
+    impl PvBinding {
+        fn cluster(&self) -> truth::Cluster {
+            truth::Cluster::after(self.request.scene, &self.clicks)
+        }
+    }
+
+    impl Explorable for PvBinding {
+        fn clicks(&self, _: Option<&Clock>) -> Vec<UserAction> {
+            self.request.scene.controls()
+        }
+
+        fn situation(&self) -> impl Hash {
+            (
+                format!("{:?}", self.request),
+                self.inspected(),
+                self.clicks.is_empty(),
+            )
+        }
+
+        fn check_verdict(&self, _: Option<&Clock>) -> Vec<Check> {
+            truth::check(self.request.scene, &self.clicks)
+        }
+
+        fn check_hint(&self, hint: &Hint<UserAction>, after: &Self) -> Option<Check> {
+            hint.check::<Discovery, _>(&self.cluster(), &after.cluster())
+        }
+
+        fn is_solved(&self) -> bool {
+            !self.clicks.is_empty()
+                && match self.request.scene {
+                    Scene::Class => self.cluster().has_restored_volume(),
+                    Scene::Node => self.cluster().runs_on_node_b(),
+                    Scene::Size | Scene::Full => false,
+                }
         }
     }
 
@@ -287,9 +325,19 @@ mod tests {
     }
 
     #[test]
-    fn no_hint_asks_to_restore_a_field_that_the_reader_has_changed() {
-        let too_large = UserAction::SetSize("50Gi".into());
+    fn a_field_that_hides_every_discovery_is_offered_as_the_next_thing_to_see() {
+        let [too_large, fitting] = ["50Gi", "10Gi"].map(|size| UserAction::SetSize(size.into()));
         let demo = Demo::after(PvBinding::new(Scene::Full, Vec::new()), [too_large]);
-        assert_eq!(demo.suggestion(), None);
+        assert_eq!(demo.suggestion(), Some(Action::Click(fitting)));
+    }
+
+    #[test]
+    fn a_small_figure_has_at_most_four_controls() {
+        for scene in Scene::ALL {
+            assert!(
+                scene == Scene::Full || scene.controls().len() <= 4,
+                "{scene:?}"
+            );
+        }
     }
 }

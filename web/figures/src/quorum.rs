@@ -108,13 +108,17 @@ impl Quorum {
         }
     }
 
+    /// Returns the names of the domains that fail in another placement, if the reader chooses one.
+    fn carried_failures(&self) -> BTreeSet<String> {
+        let (placement, failed) = (self.world().placement(), self.world().failed().iter());
+        let names = failed.filter_map(|id| Some(placement.domain(id)?.name.to_string()));
+        names.chain(self.failures.iter().cloned()).collect()
+    }
+
     fn choose(&mut self, preset: Preset) {
+        self.failures = self.carried_failures();
         let timeline = Plan::from_preset(preset).replay([]);
         let previous = std::mem::replace(&mut self.timeline, timeline);
-        let placement = previous.now().placement();
-        let failed = previous.now().failed().iter();
-        let names = failed.filter_map(|id| Some(placement.domain(id)?.name.to_string()));
-        self.failures.extend(names);
         let placement = self.world().placement();
         let names = self.failures.iter();
         let failed: Domains = names
@@ -217,21 +221,22 @@ impl State for Quorum {
             Discovery::Disconnected => (Preset::SharedIsp, "isp"),
         };
         let world = self.world();
-        let goal = world.placement().domain_named(name);
-        if world.failed().iter().any(|failed| Some(failed) != goal) {
-            return None;
-        }
         if self.preset() == Some(preset) {
-            let click = Click::Toggle(ClickTarget::standalone(goal?));
-            return Some(Hint::click(click, discovery.text(lang)));
+            let goal = world.placement().domain_named(name)?;
+            let click = Click::Toggle(ClickTarget::standalone(goal));
+            return (world.failed().is_empty()).then(|| Hint::click(click, discovery, lang));
+        }
+        if self.carried_failures().iter().any(|failed| failed != name) {
+            return None;
         }
         let text = match discovery {
             // The figure opens with two sites.
             Discovery::TwoSites => return None,
-            Discovery::ThreeSites => HintText::ThreeSites,
+            Discovery::ThreeSites if world.failed().is_empty() => HintText::ThreeSites,
+            Discovery::ThreeSites => HintText::Replay,
             Discovery::Disconnected => HintText::SharedIsp,
         };
-        Some(Hint::click(Click::Choose(preset), text.text(lang)))
+        Some(Hint::click(Click::Choose(preset), text, lang))
     }
 
     fn view(&self, context: &Context<Click>) -> View {
@@ -304,8 +309,67 @@ impl State for Quorum {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::Demo;
+    use crate::figure::Clock;
+    use crate::figure::exploration::Explorable;
+    use diagram::Diagram;
+    use std::hash::Hash;
     use tsunagu_lessons::permalink;
+    use tsunagu_lessons::quorum::text::truth;
+    use tsunagu_lessons::truth::Check;
+
+    impl Explorable for Quorum {
+        fn clicks(&self, _: Option<&Clock>) -> Vec<Click> {
+            let Diagram {
+                groups,
+                mut ungrouped,
+            } = Diagram::new(self.world().placement());
+            for group in groups {
+                let hosts = group.slots.into_iter().filter_map(|slot| slot.machine);
+                ungrouped.extend(
+                    hosts
+                        .chain(group.site)
+                        .chain(group.shared)
+                        .chain(group.link),
+                );
+            }
+            let others = PLACEMENTS
+                .into_iter()
+                .filter(|&it| Some(it) != self.preset());
+            (ungrouped.into_iter().map(Click::Toggle))
+                .chain(others.map(Click::Choose))
+                .collect()
+        }
+
+        fn situation(&self) -> impl Hash {
+            // Only the walks tell apart states with more than two failures.
+            let (world, preset) = (self.world(), self.preset().map(Preset::as_str));
+            let is_simple = world.failed().len() <= 2 && self.failures.len() <= 1;
+            (
+                preset,
+                is_simple.then(|| (world.failed(), world.leader(), &self.failures)),
+            )
+        }
+
+        fn check_verdict(&self, _: Option<&Clock>) -> Vec<Check> {
+            truth::check(
+                self.world(),
+                self.previous.map(PreviousPlacement::world).as_ref(),
+            )
+        }
+
+        fn check_hint(&self, hint: &Hint<Click>, after: &Self) -> Option<Check> {
+            let (before, after) = (self.world(), after.world());
+            (hint.check::<Discovery, _>(before, after))
+                .or_else(|| hint.check::<HintText, _>(before, after))
+        }
+
+        fn other_starts(&self) -> Vec<Quorum> {
+            let unlisted = Preset::ALL
+                .into_iter()
+                .filter(|it| !PLACEMENTS.contains(it));
+            unlisted.map(|preset| after(&[], Some(preset))).collect()
+        }
+    }
 
     /// Returns the state after clicks on these domains, and then on a placement.
     fn after(domains: &[&str], placement: Option<Preset>) -> Quorum {
@@ -321,18 +385,6 @@ mod tests {
             state.apply(Click::Choose(preset));
         }
         state
-    }
-
-    #[test]
-    fn the_hints_end_from_every_placement() {
-        for preset in Preset::ALL {
-            let fail_all = Command::Fail(preset.placement().domain_ids());
-            for failure in [None, Some(&fail_all)] {
-                let code = Plan::from_preset(preset).permalink(failure);
-                let link = permalink::decode(&code).expect("a valid link");
-                Rc::new(Demo::new(Quorum::opening(), &link.body, 0)).follow();
-            }
-        }
     }
 
     #[test]
@@ -378,6 +430,16 @@ mod tests {
             format!("Replayed the failure of host-1. {dropped}")
         );
         assert_eq!(reason(&["vpn"], Preset::ThreeSites), dropped);
+    }
+
+    #[test]
+    fn placements_are_not_compared_if_the_previous_one_lacked_a_failure() {
+        let mut state = after(&["vpn", "host-1"], Some(Preset::ThreeSites));
+        state.apply(Click::Choose(Preset::TwoSites));
+        assert_eq!(
+            state.verdict(Lang::En).reason,
+            "Replayed the failure of vpn and host-1. Only connected members count toward quorum."
+        );
     }
 
     #[test]

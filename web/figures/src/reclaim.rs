@@ -160,11 +160,13 @@ impl State for Reclaim {
         let location = self.location();
         match discovery {
             Discovery::Lost => location == DataLocation::Deleted,
-            Discovery::Rescued => location == DataLocation::Released,
+            Discovery::Rescued => reclaim::can_reserve(&self.world),
             Discovery::NotRebound => {
                 location == DataLocation::Released && reclaim::current_claim(&self.world).is_some()
             }
-            Discovery::Recovered => location == DataLocation::Claimed,
+            Discovery::Recovered => {
+                matches!(location, DataLocation::Claimed | DataLocation::Terminating)
+            }
         }
     }
 
@@ -176,12 +178,12 @@ impl State for Reclaim {
                 .then_some((UserAction::ToggleClaim, HintText::Recreate)),
             Discovery::Recovered => self.toward_recovery(),
         }?;
-        Some(Hint::click(click, text.text(lang)))
+        Some(Hint::click(click, text, lang))
     }
 
     fn restart_hint(&self, discovery: Discovery, lang: Lang) -> Hint<UserAction> {
         match discovery {
-            Discovery::Rescued => Hint::reset_to_try(HintText::ResetToRescue.text(lang)),
+            Discovery::Rescued => Hint::reset_to_try(HintText::ResetToRescue, lang),
             _ => Hint::reset(lang),
         }
     }
@@ -213,9 +215,49 @@ impl State for Reclaim {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::testing::explore;
+    use crate::figure::exploration::Explorable;
     use crate::figure::{Action, Demo, Tool};
     use UserAction::{ToggleClaim, TogglePod, TogglePolicy};
+    use messages::truth;
+    use std::hash::Hash;
+    use tsunagu_lessons::truth::Check;
+
+    impl Explorable for Reclaim {
+        fn clicks(&self, _: Option<&Clock>) -> Vec<UserAction> {
+            let is_drawn =
+                |&it: &UserAction| it != UserAction::Reserve || reclaim::can_reserve(&self.world);
+            UserAction::ALL.into_iter().filter(is_drawn).collect()
+        }
+
+        fn situation(&self) -> impl Hash {
+            let world = &self.world;
+            let claim = reclaim::current_claim(world).and_then(|id| world.claim(id));
+            (
+                self.outcome(),
+                reclaim::is_retained(world),
+                reclaim::current_pod(world).is_some(),
+                claim.map(|claim| claim.deletion_requested_at.is_some()),
+                world.claims().count() > 1,
+            )
+        }
+
+        fn check_verdict(&self, _: Option<&Clock>) -> Vec<Check> {
+            truth::check(&self.world, self.clicks.last().copied())
+        }
+
+        fn check_hint(&self, hint: &Hint<UserAction>, after: &Self) -> Option<Check> {
+            hint.check::<HintText, _>(&self.world, &after.world)
+        }
+
+        fn is_solved(&self) -> bool {
+            match self.scene {
+                Scene::Deletion => {
+                    self.location() == DataLocation::Released && truth::has_orders(&self.world)
+                }
+                Scene::Rebinding => truth::has_claimed_orders(&self.world),
+            }
+        }
+    }
 
     fn suggestion_after(clicks: &[UserAction]) -> Option<Action<UserAction>> {
         Demo::after(Reclaim::opening(Scene::Deletion), clicks.iter().copied()).suggestion()
@@ -230,29 +272,13 @@ mod tests {
     }
 
     #[test]
-    fn a_new_start_is_offered_once_when_the_data_is_gone() {
+    fn a_new_start_is_offered_for_as_long_as_the_data_is_gone() {
         let clicks = [ToggleClaim, TogglePod, ToggleClaim];
-        assert_eq!(
-            suggestion_after(&clicks[..2]),
-            Some(Action::Tool(Tool::Reset))
-        );
-        assert_eq!(suggestion_after(&clicks), None);
-    }
-
-    #[test]
-    fn the_hints_work_in_every_state() {
-        let situation = |state: &Reclaim| {
-            let world = &state.world;
-            let claim = reclaim::current_claim(world).and_then(|id| world.claim(id));
-            (
-                state.outcome(),
-                reclaim::is_retained(world),
-                reclaim::current_pod(world).is_some(),
-                claim.map(|claim| claim.deletion_requested_at.is_some()),
-            )
-        };
-        for scene in Scene::ALL {
-            explore(Reclaim::opening(scene), &UserAction::ALL, situation);
+        for count in [2, 3] {
+            assert_eq!(
+                suggestion_after(&clicks[..count]),
+                Some(Action::Tool(Tool::Reset))
+            );
         }
     }
 }

@@ -208,11 +208,13 @@ impl State for Rollout {
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
         let Scenario { setup, target } = self.choices.scenario;
         let schedule =
-            |target, text: Discovery| Some(Hint::click(Click::Schedule(target), text.text(lang)));
+            |target, text: Discovery| Some(Hint::click(Click::Schedule(target), text, lang));
         // The reader sees what their own choice of fix does before another one is suggested.
         let can_move_on = setup == Setup::Default || target == Some(Target::OtherNode);
-        let choose =
-            |fix| can_move_on.then(|| Hint::click(Click::Choose(fix), discovery.text(lang)));
+        let choose = |fix| match can_move_on {
+            true => Some(Hint::click(Click::Choose(fix), discovery, lang)),
+            false => schedule(Target::OtherNode, Discovery::Deadlock),
+        };
         match (discovery, setup) {
             (Discovery::SameNode, Setup::Default) => {
                 schedule(Target::SameNode, Discovery::SameNode)
@@ -278,22 +280,34 @@ fn setup_choice(current: Setup, context: &Context<Click>) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::testing::explore;
+    use crate::figure::exploration::Explorable;
     use crate::figure::{Action, Demo, Playback, Tool};
+    use messages::truth;
+    use std::hash::Hash;
+    use tsunagu_lessons::truth::Check;
     use yew::Reducible;
 
-    #[test]
-    fn the_hints_work_in_every_state() {
-        let (setups, targets) = (
-            Setup::ALL.map(Click::Choose),
-            Target::ALL.map(Click::Schedule),
-        );
-        let clicks = [&setups[..], &targets].concat();
-        explore(
-            Rollout::new(None, Scenario::default()),
-            &clicks,
-            State::permalink,
-        );
+    impl Explorable for Rollout {
+        fn clicks(&self, _: Option<&Clock>) -> Vec<Click> {
+            [
+                &Setup::ALL.map(Click::Choose)[..],
+                &Target::ALL.map(Click::Schedule),
+            ]
+            .concat()
+        }
+
+        fn situation(&self) -> impl Hash {
+            let Scenario { setup, target } = self.choices.scenario;
+            (setup.as_str(), target.map(Target::name))
+        }
+
+        fn check_verdict(&self, _: Option<&Clock>) -> Vec<Check> {
+            truth::check(self.choices.scenario, &self.run, self.frame())
+        }
+
+        fn check_hint(&self, hint: &Hint<Click>, after: &Self) -> Option<Check> {
+            hint.check::<Discovery, _>(&self.choices.scenario, &after.choices.scenario)
+        }
     }
 
     #[test]

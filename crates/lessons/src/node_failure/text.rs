@@ -1,5 +1,7 @@
 //! Messages for the `node-failure` lesson.
 
+pub mod truth;
+
 use crate::Verdict;
 use crate::node_failure::simulation::{FixResult, Risk, Simulation};
 use crate::node_failure::trace::WaitReason;
@@ -119,8 +121,8 @@ texts! {
             "Pod は Terminating のまま、node-a の確認を待つ。",
             "The pod is Terminating, and waits for node-a to confirm.";
         Detaching:
-            "Pod オブジェクトは消えたが、ボリュームはデタッチを待つ。",
-            "The Pod object is deleted, but the volume waits to be detached.";
+            "古い Pod オブジェクトは消えたが、ボリュームはデタッチを待つ。",
+            "The old Pod object is deleted, but the volume waits to be detached.";
         TooEarly:
             "node-a がまだ Ready なので、新しい Pod もそこに配置された。",
             "node-a is still Ready, so the new pod is scheduled there too.";
@@ -133,6 +135,9 @@ texts! {
         Returning:
             "node-a を復帰させ、Pod の状態を報告させる。",
             "You bring node-a back, so that it can report on its pod.";
+        Releasing:
+            "node-a が古い Pod を片付け、ボリュームを手放す。",
+            "node-a cleans up the old pod, and releases the volume.";
         NotReady: "使える Pod がない。", "No pod is usable.";
         Starting:
             "Pod がボリュームを受け取り、起動していく。",
@@ -174,6 +179,9 @@ texts! {
         RecoversAfterFix:
             "{pod} は {node} で動き出す。かかる時間は、対処から {span}だ。",
             "{pod} runs on {node} {span} after you act.";
+        NeverStopped:
+            "{pod} は止まらないまま、対処から {span}で Ready に戻る。",
+            "{pod} never stopped, and is Ready again {span} after you act.";
         MayRecover: "{pod} は、間に合えば復旧する。", "{pod} may recover.";
         ConcurrentWriters:
             "2 つの Pod が同じボリュームに書き込む。",
@@ -211,6 +219,9 @@ texts! {
         BothWrite:
             "node-a の古い Pod も止まっていない。共有ボリュームは同時書き込みを防がない。",
             "The old pod has not stopped on node-a, and a shared volume lets both write.";
+        BothWrote:
+            "古い Pod は再接続まで動いていた。共有ボリュームは同時書き込みを防がない。",
+            "The old pod ran until node-a was reconnected, and a shared volume let both write.";
         ForceDeleted:
             "古い Pod はすぐに消えるが、node-a からのデタッチまでに {detach}待たされる。",
             "The old pod is removed at once, but the detach from node-a waits {detach}.";
@@ -233,14 +244,17 @@ texts! {
             "Pod が退避される前に、node-a が復帰した。",
             "node-a came back before the pod was evicted.";
         RepairRacesEviction:
-            "Pod の退避前に node-a が復帰すれば、復旧する。",
-            "It recovers if node-a returns before the pod is evicted.";
+            "Pod の退避前に node-a が復帰すれば、復旧する。図は典型的な場合の結果だ。",
+            "It recovers if node-a returns before the eviction. The timeline shows the typical case.";
         StillRunning:
             "node-a は応答しないだけで、古い Pod は動いている。データが壊れかねない。",
             "node-a is only unreachable, and its old pod still runs. Data can be corrupted.";
         DetachedWhileRunning:
             "node-a は応答しないだけだった。未保存分は失われ、Pod も再作成されない。",
             "node-a is only unreachable. Unflushed data is lost, and the pod is not recreated.";
+        DetachedAndStuck:
+            "node-a は応答しないだけだった。未保存分は失われ、新しい Pod も node-a で待ち続ける。",
+            "node-a is only unreachable. Unflushed data is lost, and the new pod is stuck there too.";
     }
 }
 
@@ -406,21 +420,31 @@ pub fn quiz_verdict(lang: Lang) -> Verdict {
 /// describes only that moment.
 #[must_use]
 pub fn verdict(simulation: &Simulation, guess: Option<Guess>, now: Millis, lang: Lang) -> Verdict {
+    match moment(simulation, now) {
+        Some(moment) => Verdict::new(Tone::Plain, moment.text(lang)),
+        None => final_verdict(simulation, guess, lang),
+    }
+}
+
+/// Chooses the sentence for a time after the failure, or `None` if the outage has run its course.
+fn moment(simulation: &Simulation, now: Millis) -> Option<Moment> {
     let fix = (now == simulation.outage.fix_delay).then_some(simulation.outage.fix);
-    let moment = match simulation.in_progress(now) {
-        None | Some(WaitReason::Ready) => return final_verdict(simulation, guess, lang),
+    Some(match simulation.in_progress(now) {
+        None | Some(WaitReason::Ready) => return None,
         _ if fix == Some(Fix::Taint) => Moment::Tainted,
         _ if fix == Some(Fix::Repair) => Moment::Returning,
         _ if fix == Some(Fix::DeleteNode) => Moment::NodeDeleted,
         Some(WaitReason::Blocked(Rule::NodeMonitorGracePeriod)) => Moment::Silent,
         Some(WaitReason::Blocked(Rule::TaintTolerated)) => Moment::Tolerated,
         Some(WaitReason::Blocked(Rule::TerminationUnconfirmed)) => Moment::Unconfirmed,
-        Some(WaitReason::Blocked(Rule::StillInUse)) => Moment::Detaching,
+        Some(WaitReason::Blocked(Rule::StillInUse)) => match simulation.outage.fix {
+            Fix::Repair => Moment::Releasing,
+            _ => Moment::Detaching,
+        },
         Some(WaitReason::Blocked(Rule::NodeUnreachable)) => Moment::TooEarly,
         Some(wait) if wait.is_part_of_start() => Moment::Starting,
         Some(_) => Moment::NotReady,
-    };
-    Verdict::new(Tone::Plain, moment.text(lang))
+    })
 }
 
 /// Returns the outcome of the selected fix and its reason.
@@ -452,15 +476,17 @@ fn final_verdict(simulation: &Simulation, guess: Option<Guess>, lang: Lang) -> V
     ];
     Verdict {
         tone,
-        summary: fill(summary(result).text(lang), &values),
+        summary: fill(summary(simulation).text(lang), &values),
         reason: fill(reason(simulation, guess).text(lang), &values),
     }
 }
 
-fn summary(result: &FixResult) -> Summary {
+fn summary(simulation: &Simulation) -> Summary {
+    let result = simulation.selected();
     let FixResult {
         outage, outcome, ..
     } = result;
+    let was_evicted = simulation.trace.waits_for(Rule::TerminationUnconfirmed);
     match (outcome.damage, outcome.recovery) {
         (Some(Damage::ConcurrentWriters), _) => Summary::ConcurrentWriters,
         (None, _) if result.risk == Risk::SharedWriters => Summary::SharedWriters,
@@ -473,6 +499,9 @@ fn summary(result: &FixResult) -> Summary {
         },
         (None, Some(_)) if !outcome.certain => Summary::MayRecover,
         (None, Some(_)) if result.recovers_unaided() => Summary::RecoversUnaided,
+        (None, Some(_)) if outage.failure == Failure::Network && !was_evicted => {
+            Summary::NeverStopped
+        }
         (None, Some(_)) => Summary::RecoversAfterFix,
     }
 }
@@ -482,7 +511,11 @@ fn reason(simulation: &Simulation, guess: Option<Guess>) -> Reason {
     let result = simulation.selected();
     match (result.risk, result.outcome.recovery) {
         (Risk::Damage(Damage::ConcurrentWriters), _) => Reason::StillRunning,
-        (Risk::Damage(Damage::DetachedWhileMounted), _) => Reason::DetachedWhileRunning,
+        (Risk::Damage(Damage::DetachedWhileMounted), _) => match outage.workload {
+            Workload::Pod => Reason::DetachedWhileRunning,
+            Workload::StatefulSet | Workload::Deployment => Reason::DetachedAndStuck,
+        },
+        (Risk::SharedWriters, _) if outage.fix == Fix::Repair => Reason::BothWrote,
         (Risk::SharedWriters, _) => Reason::BothWrite,
         _ if trace.waits_for(Rule::NodeUnreachable) => Reason::TooEarly,
         // This guess adds the 6 min detach timer to the 5 min toleration, so explain why it is
@@ -512,6 +545,16 @@ fn reason(simulation: &Simulation, guess: Option<Guess>) -> Reason {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use tsunagu_model::cluster::examples::Outage;
+
+    #[test]
+    fn a_pod_that_is_recreated_on_the_unreachable_node_is_reported_as_stuck() {
+        let simulation = Simulation::new(Outage {
+            fix_delay: MIN_FIX_DELAY,
+            ..Outage::new(Workload::StatefulSet, Failure::Network, Fix::ForceDelete)
+        });
+        assert_eq!(reason(&simulation, None), Reason::DetachedAndStuck);
+    }
 
     #[test]
     fn ranges_are_formatted_in_minutes() {

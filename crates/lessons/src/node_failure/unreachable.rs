@@ -2,13 +2,12 @@
 //! off. In the other, it is only partitioned from the control plane. The reader can *force the
 //! move* of the pod to node-b, by adding the `out-of-service` taint to node-a.
 
-use crate::Verdict;
+pub mod text;
+
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
-use tsunagu_i18n::template::fill;
-use tsunagu_i18n::{Lang, Tone, texts};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 use tsunagu_model::cluster::{Command, Event, TaintEffect, World};
@@ -157,86 +156,6 @@ pub fn permalink(clicks: &[Click]) -> String {
 /// [`LinkError::InvalidState`] if the body is malformed.
 pub fn parse_permalink(body: &str) -> Result<Vec<Click>, LinkError> {
     permalink::read(body)
-}
-
-texts! {
-    /// The labels and verdicts of the figure.
-    #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Text {
-        Title: "強制してよいのはどちら？", "Which is safe to force?";
-        Takeaway:
-            "kubectl では見分けがつかないので、強制する前にノードの電源を切る。",
-            "kubectl shows no difference. Power the node off before forcing a move.";
-        Off: "電源オフ", "off";
-        CutOff: "通信断", "still on";
-        PowerOff: "電源を切る", "Power off";
-        Force: "強制的に移す", "Force the move";
-
-        ClusterA: "クラスター A", "Cluster A";
-        ClusterB: "クラスター B", "Cluster B";
-        Covered: "ここからマシンは見えない", "You cannot see the machines from here";
-        Opening:
-            "どちらも node-a が 10 分前から応答せず、web-0 が移らない。",
-            "In both, node-a stopped responding 10 minutes ago, and web-0 is stuck.";
-        WasOff:
-            "{cluster} の node-a は止まっていて、何も書き込まない。",
-            "In {cluster}, node-a is off, and writes nothing.";
-        WasRunning:
-            "{cluster} の node-a は生きていて、まだ書き込んでいる。",
-            "In {cluster}, node-a is alive, and still writing.";
-        Moving:
-            "Kubernetes は node-a に確かめずに、ボリュームを移す。",
-            "Kubernetes moves the volume without asking node-a.";
-        Intact:
-            "{cluster} では node-a が止まっていたので、ファイルは無事だった。",
-            "In {cluster}, node-a was off, so the file is intact.";
-        Corrupted:
-            "{cluster} では node-a が書き込みを続けていたため、ファイルが壊れた。",
-            "In {cluster}, node-a kept writing, so the file is corrupted.";
-    }
-}
-
-texts! {
-    /// An idea that the figure is meant to show. Its text is the hint that leads to it.
-    #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Discovery {
-        First:
-            "片方は無事に済み、もう片方はデータを失う。どちらかの Pod を強制的に移してみよう。",
-            "One is safe, and the other loses its data. Force one to find out.";
-        Other:
-            "もう片方でも、「強制的に移す」を押してみよう。",
-            "“Force the move” shows what the other choice would have done.";
-    }
-}
-
-/// Returns the display name of the cluster in which node-a has this failure. The name does not
-/// reveal the kind of failure.
-#[must_use]
-pub fn name(failure: Failure, lang: Lang) -> &'static str {
-    match failure {
-        Failure::Network => Text::ClusterA.text(lang),
-        Failure::Power => Text::ClusterB.text(lang),
-    }
-}
-
-/// Returns the verdict on the cluster that the reader acted on last, if any. While its move is in
-/// progress, `frame` is an index into [`Cluster::frames`].
-#[must_use]
-pub fn verdict(cluster: Option<&Cluster>, frame: Option<usize>, lang: Lang) -> Verdict {
-    let Some(cluster) = cluster else {
-        return Verdict::new(Tone::Plain, Text::Opening.text(lang));
-    };
-    let (tone, text) = match (frame, cluster.is_damaged()) {
-        (Some(0), true) => (Tone::Plain, Text::WasRunning),
-        (Some(1..), _) => (Tone::Plain, Text::Moving),
-        (None, true) => (Tone::Danger, Text::Corrupted),
-        (None, false) if cluster.is_forced() => (Tone::Success, Text::Intact),
-        (_, false) => (Tone::Plain, Text::WasOff),
-    };
-    Verdict::new(
-        tone,
-        fill(text.text(lang), &[("cluster", name(cluster.failure, lang))]),
-    )
 }
 
 #[cfg(test)]

@@ -205,6 +205,17 @@ pub struct MatchResult {
     pub pod: Result<(), Rule>,
 }
 
+impl MatchResult {
+    /// Returns the index in [`VOLUMES`] of the PV that the PVC binds to, if it is one of those.
+    #[must_use]
+    pub const fn bound_volume(&self) -> Option<usize> {
+        match self.outcome {
+            Outcome::Bound(index) => Some(index),
+            _ => None,
+        }
+    }
+}
+
 /// What happens to a PVC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {

@@ -1,10 +1,12 @@
 //! Messages for the `pv-binding` lesson.
 
+pub mod truth;
+
 use crate::Verdict;
 use crate::pv_binding::static_provisioning::{
     Field, MatchResult, Outcome, Preference, Request, VOLUMES, VolumeMatch,
 };
-use crate::pv_binding::{RESTORED_VOLUME, Scene, UserAction};
+use crate::pv_binding::{RESTORED_VOLUME, Scene, UserAction, inspected};
 use alloc::borrow::ToOwned;
 use alloc::string::{String, ToString};
 use tsunagu_i18n::template::fill;
@@ -64,8 +66,8 @@ texts! {
             "バインドを待つ場合と比べよう。「{control}」を選ぶと、どの PV になるだろう。",
             "Now delay the binding. Which PV does “{control}” pick?";
         Outranked:
-            "容量がいちばん近いのは「{control}」だが、選ばれるだろうか。",
-            "“{control}” is the closest in size. Is it the one?";
+            "条件に合う中で最も小さいのは「{control}」だ。選ばれるだろうか。",
+            "“{control}” is the smallest PV that matches. Is it the one?";
         SizeOnly: "「{control}」では、選び方が変わる。", "“{control}” ranks PVs differently.";
         Unsupported:
             "共有できる PV を新しく作ってもらうつもりで、「{control}」を選んでみよう。",
@@ -257,7 +259,17 @@ enum Explanation {
 struct VerdictTexts {
     tone: Tone,
     summary: Summary,
-    explanation: Explanation,
+    explanation: Option<Explanation>,
+}
+
+impl VerdictTexts {
+    const fn new(tone: Tone, summary: Summary, explanation: Explanation) -> VerdictTexts {
+        VerdictTexts {
+            tone,
+            summary,
+            explanation: Some(explanation),
+        }
+    }
 }
 
 /// Returns the verdict after the last of `actions`.
@@ -268,24 +280,7 @@ pub fn verdict(
     actions: &[UserAction],
     lang: Lang,
 ) -> Verdict {
-    let inspected = match actions.last() {
-        Some(&UserAction::CheckVolume(index)) => Some(index),
-        _ => None,
-    };
-    let chosen = match result.outcome {
-        Outcome::Bound(index) => Some(index),
-        _ => None,
-    };
-    let VerdictTexts {
-        tone,
-        summary,
-        explanation,
-    } = inspected
-        // If the chosen PV blocks the pod, that matters more than that it was chosen.
-        .filter(|_| inspected != chosen || result.pod.is_ok())
-        .and_then(|index| volume_verdict(request, result.matches[index]))
-        .unwrap_or_else(|| claim_verdict(request, result));
-
+    let (inspected, chosen) = (inspected(actions), result.bound_volume());
     let volume = &VOLUMES[inspected.or(chosen).unwrap_or_default()];
     let format_bytes = |size: Option<i64>| size.map(group_digits).unwrap_or_default();
     let values = [
@@ -302,22 +297,35 @@ pub fn verdict(
             &format_bytes(request.quantity().ok().and_then(|size| size.value())),
         ),
     ];
-    if actions.is_empty() {
-        let summary = match request.scene {
-            Scene::Full => Summary::Initial,
-            _ => Summary::NoClaim,
-        };
-        return Verdict::new(Tone::Plain, fill(summary.text(lang), &values));
-    }
-    let reason = match explanation {
+    let texts = explain(request, result, actions);
+    let reason = texts.explanation.map(|explanation| match explanation {
         Explanation::Text(reason) => fill(reason.text(lang), &values),
         Explanation::Rule(rule) => tsunagu_cluster_text::rule(rule, lang).to_owned(),
-    };
+    });
     Verdict {
-        tone,
-        summary: fill(summary.text(lang), &values),
-        reason,
+        tone: texts.tone,
+        summary: fill(texts.summary.text(lang), &values),
+        reason: reason.unwrap_or_default(),
     }
+}
+
+/// Chooses the sentences of a [`verdict`].
+fn explain(request: &Request, result: &MatchResult, actions: &[UserAction]) -> VerdictTexts {
+    if actions.is_empty() {
+        return VerdictTexts {
+            tone: Tone::Plain,
+            summary: match request.scene {
+                Scene::Full => Summary::Initial,
+                _ => Summary::NoClaim,
+            },
+            explanation: None,
+        };
+    }
+    inspected(actions)
+        // If the chosen PV blocks the pod, that matters more than that it was chosen.
+        .filter(|&index| Some(index) != result.bound_volume() || result.pod.is_ok())
+        .and_then(|index| volume_verdict(request, result.matches[index]))
+        .unwrap_or_else(|| claim_verdict(request, result))
 }
 
 /// Returns the verdict on the PV that the reader clicked, or `None` if it was not checked.
@@ -325,11 +333,11 @@ fn volume_verdict(request: &Request, volume_match: VolumeMatch) -> Option<Verdic
     let (summary, explanation) = match volume_match {
         VolumeMatch::NotChecked => return None,
         VolumeMatch::Chosen => {
-            return Some(VerdictTexts {
-                tone: Tone::Success,
-                summary: Summary::Chosen,
-                explanation: Explanation::Text(Reason::BoundWhole),
-            });
+            return Some(VerdictTexts::new(
+                Tone::Success,
+                Summary::Chosen,
+                Explanation::Text(Reason::BoundWhole),
+            ));
         }
         VolumeMatch::Outranked(Preference::Smaller) if request.waits_for_consumer() => {
             (Summary::Outranked, Explanation::Text(Reason::SizeOnly))
@@ -357,11 +365,7 @@ fn volume_verdict(request: &Request, volume_match: VolumeMatch) -> Option<Verdic
             ),
         },
     };
-    Some(VerdictTexts {
-        tone: Tone::Plain,
-        summary,
-        explanation,
-    })
+    Some(VerdictTexts::new(Tone::Plain, summary, explanation))
 }
 
 /// Returns the verdict on the PVC and the pod that uses it.
@@ -372,11 +376,11 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
             Explanation::Text(Reason::BoundTooEarly),
         ),
         Outcome::Bound(index) if request.scene == Scene::Class && index != RESTORED_VOLUME => {
-            return VerdictTexts {
-                tone: Tone::Danger,
-                summary: Summary::OtherInstead,
-                explanation: Explanation::Text(Reason::WrongClass),
-            };
+            return VerdictTexts::new(
+                Tone::Danger,
+                Summary::OtherInstead,
+                Explanation::Text(Reason::WrongClass),
+            );
         }
         Outcome::Bound(index) => {
             let is_exact = request
@@ -400,11 +404,7 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
                 Scene::Size => Summary::Units,
                 _ => Summary::Bound,
             };
-            return VerdictTexts {
-                tone: Tone::Success,
-                summary,
-                explanation: Explanation::Text(reason),
-            };
+            return VerdictTexts::new(Tone::Success, summary, Explanation::Text(reason));
         }
         Outcome::Provisioned => {
             let reason = if request.omits_class() {
@@ -416,11 +416,7 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
                 Scene::Class => (Tone::Danger, Summary::EmptyInstead),
                 _ => (Tone::Success, Summary::Provisioned),
             };
-            return VerdictTexts {
-                tone,
-                summary,
-                explanation: Explanation::Text(reason),
-            };
+            return VerdictTexts::new(tone, summary, Explanation::Text(reason));
         }
         Outcome::Pending(rule @ Rule::MultiNodeUnsupported) => {
             (Summary::Unsupported, Explanation::Rule(rule))
@@ -432,11 +428,7 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
             Explanation::Text(Reason::InvalidQuantity),
         ),
     };
-    VerdictTexts {
-        tone: Tone::Plain,
-        summary,
-        explanation,
-    }
+    VerdictTexts::new(Tone::Plain, summary, explanation)
 }
 
 /// Explains why one matching PV is preferred over the others.

@@ -103,9 +103,9 @@ pub enum Finding {
     SharedHost(DomainId),
     /// This site has at least two of the three members, and no host has more than one.
     MajoritySite(DomainId),
-    /// Three members survive any single failure.
+    /// The three voting members survive any single failure, with or without a learner.
     NoSinglePoint,
-    /// A learner changes neither the votes nor the quorum size.
+    /// A single point of failure remains, because a learner has no vote.
     Learner,
     /// A fourth voting member raises the quorum size.
     FourVoters,
@@ -139,6 +139,14 @@ impl Layout {
     #[must_use]
     pub fn fourth(self) -> FourthMember {
         self.fourth
+    }
+
+    /// Returns the sites that have a voting member.
+    #[must_use]
+    pub fn voting_sites(self) -> Domains {
+        let has_vote = |id: MemberId| id.index() != FOURTH || self.fourth == FourthMember::Voter;
+        let voters = self.members().filter(|&(id, _)| has_vote(id));
+        voters.map(|(_, host)| host.site()).collect()
     }
 
     /// Moves a member to a host. An unknown member is ignored.
@@ -199,13 +207,14 @@ impl Layout {
                 .intersection(placement.domains_of_kind(kind))
                 .lowest()
         };
-        match self.fourth {
-            FourthMember::Learner => Finding::Learner,
-            FourthMember::Voter => Finding::FourVoters,
-            FourthMember::Absent => point_of(DomainKind::Host)
-                .map(Finding::SharedHost)
-                .or(point_of(DomainKind::Site).map(Finding::MajoritySite))
-                .unwrap_or(Finding::NoSinglePoint),
+        match (point_of(DomainKind::Site), self.fourth) {
+            // A host takes no more votes with it than its site does.
+            (None, _) => Finding::NoSinglePoint,
+            (Some(_), FourthMember::Learner) => Finding::Learner,
+            (Some(_), FourthMember::Voter) => Finding::FourVoters,
+            (Some(site), FourthMember::Absent) => {
+                point_of(DomainKind::Host).map_or(Finding::MajoritySite(site), Finding::SharedHost)
+            }
         }
     }
 
@@ -286,6 +295,13 @@ mod tests {
             assert_eq!(with_learner.single_points(), layout.single_points());
             assert_eq!(with_learner.world().votes(), layout.world().votes());
         }
+    }
+
+    #[test]
+    fn three_sites_have_no_single_point_of_failure_with_a_learner_either() {
+        let layout = Layout::default().with_member_on(MemberId::numbered(1), Host::C1);
+        let finding = layout.with_fourth(FourthMember::Learner).finding();
+        assert_eq!(finding, Finding::NoSinglePoint);
     }
 
     #[test]

@@ -5,14 +5,11 @@
 
 use super::MemberStatus;
 use super::examples::PlacementSpec;
-use crate::Verdict;
 use crate::permalink::{self, LinkError};
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
-use tsunagu_i18n::template::fill;
-use tsunagu_i18n::{Lang, Tone, texts};
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{Command, DomainKind, LinkMargin, MemberId, Numbered, Settings, World};
 use tsunagu_model::time::Millis;
@@ -189,95 +186,6 @@ impl SlowVpn {
         (link.position < ROUND_TRIPS.len())
             .then_some(link)
             .ok_or(LinkError::InvalidState)
-    }
-
-    /// Returns the verdict that describes a stage.
-    #[must_use]
-    pub fn verdict(self, stage: Stage, lang: Lang) -> Verdict {
-        let text = match stage {
-            Stage::Silence => Text::Silence,
-            Stage::Election => Text::Election,
-            Stage::Retry => Text::Retry,
-            Stage::Result if self == SlowVpn::default() => Text::Opening,
-            Stage::Result => return self.result(lang),
-        };
-        Verdict::new(Tone::Plain, text.text(lang))
-    }
-
-    fn result(self, lang: Lang) -> Verdict {
-        let (tone, summary, reason) = match self.margin() {
-            _ if !self.is_leader_down => (Tone::Success, Text::Local, Text::LocalReason),
-            LinkMargin::Ample => (Tone::Success, Text::Elected, Text::AmpleReason),
-            LinkMargin::Thin => (Tone::Danger, Text::Thin, Text::ThinReason),
-            LinkMargin::Exceeded => (Tone::Danger, Text::NoLeader, Text::NoLeaderReason),
-        };
-        let render = |text: Text| {
-            fill(
-                text.text(lang),
-                &[("time", &self.round_trip().0.to_string())],
-            )
-        };
-        Verdict {
-            tone,
-            summary: render(summary),
-            reason: render(reason),
-        }
-    }
-}
-
-texts! {
-    /// The labels and verdicts of the figure.
-    #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Text {
-        Title: "VPN が遅くなると？", "How slow can the VPN be?";
-        Takeaway:
-            "遅い回線は、その向こうの票が必要になったときに初めて問題になる。",
-            "A slow link goes unnoticed until quorum depends on it.";
-        RoundTrip: "VPN の往復時間", "Round trip of the VPN";
-
-        Opening: "m1 がリーダーで、書き込める。", "m1 is the leader, and writes commit.";
-        Silence: "m1 が止まり、ハートビートが途絶える。", "m1 is down, and its heartbeats stop.";
-        Election:
-            "ハートビートが 1 秒来ないので、m2 が m3 に票を求める。",
-            "After 1 s without a heartbeat, m2 asks m3 for its vote.";
-        Retry:
-            "票が戻る前に時間切れになり、m2 は選挙をやり直す。",
-            "Time runs out before the vote returns, so m2 starts over.";
-        Local:
-            "m3 の応答は {time} ミリ秒遅れるが、コミットはそれを待たない。",
-            "m3 answers each heartbeat {time} ms later, but no commit waits for it.";
-        LocalReason: "m1 と m2 だけで過半数になるからだ。", "m1 and m2 are a majority.";
-        Elected:
-            "m2 が選ばれ、コミットのたびに {time} ミリ秒かかる。",
-            "m2 is elected, and every commit takes {time} ms.";
-        AmpleReason:
-            "2 票目が、VPN の向こうにしかないからだ。",
-            "The second vote must come over the VPN.";
-        Thin:
-            "m2 は選ばれたが、往復 {time} ミリ秒では、遅延の揺らぎで再選挙になりうる。",
-            "m2 is elected, but at {time} ms per commit, jitter can force a new election.";
-        ThinReason:
-            "etcd は、選挙タイムアウト（1 秒）の 10 分の 1 以内を勧めている。",
-            "etcd advises round trips under 10% of the 1 s election timeout.";
-        NoLeader:
-            "票が毎回間に合わず、何もコミットされない。",
-            "Every vote comes too late, so nothing commits.";
-        NoLeaderReason:
-            "票が戻る前に選挙タイムアウト（1 秒）が過ぎ、次の選挙が始まる。",
-            "The 1 s election timeout passes before the vote returns, so the election starts over.";
-    }
-}
-
-texts! {
-    /// An idea that the figure is meant to show. Its text is the hint that leads to it.
-    #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Discovery {
-        Local:
-            "「VPN の往復時間」を、右端まで動かしてみよう。",
-            "Drag “Round trip of the VPN” to the end.";
-        Election:
-            "ここでリーダーの「m1」が止まると、向こうの 1 票が必要になる。",
-            "If the leader, “m1”, stops now, m3's vote is needed.";
     }
 }
 

@@ -6,6 +6,8 @@ pub mod majority;
 mod messages;
 pub mod partition;
 pub mod placement;
+pub mod slow_vpn;
+pub mod truth;
 mod verdict;
 
 use crate::quorum::Preset;

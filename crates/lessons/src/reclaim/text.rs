@@ -1,5 +1,7 @@
 //! Messages for the `reclaim` lesson.
 
+pub mod truth;
+
 use crate::Verdict;
 use crate::reclaim::{DataLocation, UserAction, current_claim, current_pod, is_retained};
 use alloc::borrow::ToOwned;

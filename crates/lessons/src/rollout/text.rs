@@ -1,5 +1,7 @@
 //! Messages for the `rollout` lesson.
 
+pub mod truth;
+
 use crate::Verdict;
 use crate::rollout::{DEADLOCK_WAIT, Frame, Health, PodStatus, Run, Scenario, Setup, Target};
 use alloc::borrow::ToOwned;
@@ -151,35 +153,11 @@ pub fn duration_range(typical: Millis, min: Millis, max: Millis, lang: Lang) -> 
 /// Returns the verdict on a frame of a run. For the final frame, it sums up the whole run.
 #[must_use]
 pub fn verdict(scenario: Scenario, run: &Run, frame: &Frame, lang: Lang) -> Verdict {
-    match (frame.elapsed, scenario.target) {
-        (None, _) | (_, None) => Verdict::new(Tone::Plain, Summary::Before.text(lang)),
-        (elapsed, Some(target)) if elapsed == run.last().elapsed => {
-            final_verdict(scenario.setup, target, run, lang)
-        }
-        _ => progress_verdict(frame, lang),
-    }
-}
-
-/// Describes the result of an update, including any downtime or concurrent writes.
-fn final_verdict(setup: Setup, target: Target, run: &Run, lang: Lang) -> Verdict {
-    let downtime = run.time_in(Health::Down);
-    let is_deadlocked = run.last().is_deadlocked;
-    let (tone, summary, time) = match downtime {
-        _ if is_deadlocked => (Tone::Danger, Summary::Deadlock, DEADLOCK_WAIT),
-        Millis::ZERO => (
-            Tone::Success,
-            Summary::NoDowntime,
-            run.time_in(Health::TwoWriters),
-        ),
-        _ => (Tone::Success, Summary::Downtime, downtime),
-    };
-    let reason = match (setup, target) {
-        _ if is_deadlocked => Reason::Deadlock,
-        (Setup::Default, _) => Reason::SameNode,
-        (Setup::Recreate, _) => Reason::Recreate,
-        (Setup::NoSurge, Target::SameNode) => Reason::NoSurgeSameNode,
-        (Setup::NoSurge, Target::OtherNode) => Reason::NoSurgeOtherNode,
-        (Setup::ReadWriteMany, _) => Reason::Shared,
+    let (tone, summary, reason) = explain(scenario, run, frame);
+    let time = match summary {
+        Summary::NoDowntime => run.time_in(Health::TwoWriters),
+        Summary::Downtime => run.time_in(Health::Down),
+        _ => DEADLOCK_WAIT,
     };
     Verdict {
         tone,
@@ -187,14 +165,47 @@ fn final_verdict(setup: Setup, target: Target, run: &Run, lang: Lang) -> Verdict
             summary.text(lang),
             &[("time", &format_duration(time, lang))],
         ),
-        reason: reason.text(lang).into(),
+        reason: reason.map_or("", |reason| reason.text(lang)).into(),
     }
 }
 
+/// Chooses the summary and the reason of a [`verdict`].
+fn explain(scenario: Scenario, run: &Run, frame: &Frame) -> (Tone, Summary, Option<Reason>) {
+    match (frame.elapsed, scenario.target) {
+        (None, _) | (_, None) => (Tone::Plain, Summary::Before, None),
+        (elapsed, Some(target)) if elapsed == run.last().elapsed => {
+            explain_result(scenario.setup, target, run)
+        }
+        _ => {
+            let (tone, summary) = explain_progress(frame);
+            (tone, summary, None)
+        }
+    }
+}
+
+/// Describes the result of an update, including any downtime or concurrent writes.
+fn explain_result(setup: Setup, target: Target, run: &Run) -> (Tone, Summary, Option<Reason>) {
+    if run.last().is_deadlocked {
+        return (Tone::Danger, Summary::Deadlock, Some(Reason::Deadlock));
+    }
+    let summary = match run.time_in(Health::Down) {
+        Millis::ZERO => Summary::NoDowntime,
+        _ => Summary::Downtime,
+    };
+    let reason = match (setup, target) {
+        (Setup::Default, _) => Reason::SameNode,
+        (Setup::Recreate, _) => Reason::Recreate,
+        (Setup::NoSurge, Target::SameNode) => Reason::NoSurgeSameNode,
+        (Setup::NoSurge, Target::OtherNode) => Reason::NoSurgeOtherNode,
+        (Setup::ReadWriteMany, _) => Reason::Shared,
+    };
+    (Tone::Success, summary, Some(reason))
+}
+
 /// Describes an intermediate frame of an update.
-fn progress_verdict(frame: &Frame, lang: Lang) -> Verdict {
+fn explain_progress(frame: &Frame) -> (Tone, Summary) {
     let old_pod = frame.old_pod.as_ref().map(|pod| pod.status);
-    let (tone, summary) = match frame.health {
+    match frame.health {
         _ if frame.is_deadlocked => (Tone::Danger, Summary::Waiting),
         _ if frame.multi_attach.is_some() => (Tone::Plain, Summary::Transient),
         Health::Serving if old_pod == Some(PodStatus::Running) => (Tone::Plain, Summary::Serving),
@@ -203,6 +214,5 @@ fn progress_verdict(frame: &Frame, lang: Lang) -> Verdict {
         Health::Down if frame.volume_nodes.is_empty() => (Tone::Plain, Summary::Moving),
         Health::Down => (Tone::Plain, Summary::Starting),
         Health::TwoWriters => (Tone::Danger, Summary::TwoWriters),
-    };
-    Verdict::new(tone, summary.text(lang))
+    }
 }

@@ -165,6 +165,11 @@ impl Cluster {
         }
     }
 
+    /// Returns the node that the rejection of the last step concerns.
+    pub(super) fn rejected_node(&self) -> Option<NodeId> {
+        self.node_concerned(self.rejection()?)
+    }
+
     /// Returns the rule that a real cluster would report for a pod with this rejection. Kubernetes
     /// schedules a pod, attaches its volume and then mounts it, and stops at the first failure. A
     /// rejected mount is therefore reported as a failed attach if the attach would fail too.

@@ -60,8 +60,7 @@ impl Session {
         }
     }
 
-    /// Changes a setting, and restarts with a new PVC, as the demo in the book chapter does. In
-    /// Kubernetes too, a volume keeps the access mode and the zone that it was provisioned with.
+    /// Changes a setting, and restarts with a new PVC, as the demo in the book chapter does.
     pub fn choose(&mut self, setting: Setting) {
         *self = Session::replay(self.scene(), self.cluster().settings.with(setting), []);
         for cluster in &mut self.clusters {

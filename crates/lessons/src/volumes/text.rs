@@ -11,6 +11,7 @@ mod messages;
 mod names;
 mod picture;
 mod rule;
+pub mod truth;
 mod verdict;
 
 pub use hint::{Discovery, StepHint};

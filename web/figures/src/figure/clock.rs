@@ -169,7 +169,7 @@ impl Clock {
         wait / length
     }
 
-    fn last_event(&self) -> usize {
+    pub(super) fn last_event(&self) -> usize {
         self.marks.len() - 2
     }
 

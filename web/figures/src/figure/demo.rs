@@ -7,10 +7,9 @@
 //! A *prelude* is a discovery that only prepares for later ones. The hints skip it once the reader
 //! has made any later discovery.
 //!
-//! If discoveries remain but none is reachable, the hint suggests Reset (see
-//! [`State::restart_hint`]). It does so only right after a step that made a new discovery, or when
-//! the figure opens in a state that shows one. Otherwise there is no hint, so a reader who keeps
-//! exploring is not asked to reset again.
+//! If discoveries remain but none is reachable, the hint offers the setting or the Reset that makes
+//! the first one reachable again (see [`State::restart_hint`]). So there is always a hint or the
+//! takeaway, except while playback is running toward a result.
 //!
 //! A click is refused if its result would not fit into a link, so every state can be shared.
 //!
@@ -46,9 +45,6 @@ pub(crate) struct Demo<S: State> {
     pub(super) has_played: bool,
     /// Whether playback has yet to show the result of the last step.
     is_result_pending: bool,
-    /// Whether the last step has made a discovery, or the figure has just opened in a state that
-    /// shows one.
-    has_discovered: bool,
     /// A counter that is incremented whenever the animations must restart.
     pub(super) run: usize,
     /// The number of times that the reader has used a control, not counting the playback controls.
@@ -75,15 +71,19 @@ impl<S: State> Demo<S> {
     /// Starts in the state of a permalink body, one undo step after `opening`. An empty or invalid
     /// body gives `opening`.
     pub(crate) fn new(opening: S, body: &str, found: u32) -> Demo<S> {
-        let opening_code = AttrValue::from(opening.permalink());
         let linked = (!body.is_empty()).then(|| opening.restore(body).ok());
         let state = linked.flatten().unwrap_or_else(|| opening.clone());
+        Demo::in_state(Rc::new(opening), state, found)
+    }
+
+    /// Starts in `state`, one undo step after `opening`.
+    pub(super) fn in_state(opening: Rc<S>, state: S, found: u32) -> Demo<S> {
+        let opening_code = AttrValue::from(opening.permalink());
         let code = AttrValue::from(state.permalink());
         let mut demo = Demo {
             past: Vec::from_iter((code != opening_code).then_some(opening_code)),
             outcome: state.outcome(),
             clock: state.clock(),
-            has_discovered: state.discoveries().into_iter().any(|it| state.shows(it)),
             state,
             code,
             is_playing: false,
@@ -94,7 +94,7 @@ impl<S: State> Demo<S> {
             no_effect: None,
             last_click: None,
             is_step_open: false,
-            opening: Rc::new(opening),
+            opening,
             future: Vec::new(),
             found,
             found_earlier: found,
@@ -103,7 +103,7 @@ impl<S: State> Demo<S> {
         demo
     }
 
-    /// Pauses the clock at the moment of a link. Before the result, that also holds back the hint.
+    /// Pauses the clock at the moment of a link. Before the result, the hint is to go on.
     pub(super) fn paused_at(mut self, moment: Option<Moment>) -> Demo<S> {
         if let Some(moment) = moment {
             self.is_result_pending = self.clock.is_some();
@@ -161,29 +161,35 @@ impl<S: State> Demo<S> {
 
     /// Returns the first remaining discovery that is reachable, and the hint that leads to it.
     ///
-    /// If none is reachable and the last step made a discovery, returns the first remaining
-    /// discovery with its [`State::restart_hint`].
+    /// If none is reachable, returns the first remaining discovery with its [`State::restart_hint`].
     pub(super) fn goal(&self, lang: Lang) -> Option<(S::Discovery, Hint<S::Click>)> {
         let ahead = self
             .undiscovered()
             .find_map(|goal| Some((goal, self.state.hint(goal, lang)?)));
         ahead.or_else(|| {
-            let goal = self.undiscovered().next().filter(|_| self.has_discovered)?;
+            let goal = self.undiscovered().next()?;
             Some((goal, self.state.restart_hint(goal, lang)))
         })
     }
 
-    /// Returns the next action toward the [`goal`](Demo::goal) and the text of its hint, or `None`
-    /// if there is no goal, or if playback has yet to show the result of the last step.
-    pub(crate) fn hint(&self, lang: Lang) -> Option<(Action<S::Click>, String)> {
+    /// Returns the hint toward the [`goal`](Demo::goal), or toward the result of the last step if
+    /// playback is paused before it. Returns `None` while playback runs toward that result, and
+    /// once the takeaway is shown.
+    pub(crate) fn hint(&self, lang: Lang) -> Option<Hint<S::Click>> {
+        // The hints of a live figure are about the result, even while its playback is repeated.
+        let is_early = S::IS_LIVE && self.clock.as_ref().is_some_and(|it| !it.is_settled());
         if self.is_full() {
-            return Some((
-                Action::Tool(Tool::Reset),
-                Label::TooManySteps.text(lang).into(),
-            ));
+            Some(Hint::reset_to_try(Label::TooManySteps, lang))
+        } else if self.is_result_pending || (is_early && !self.is_complete()) {
+            let resume = if S::IS_LIVE {
+                Hint::play
+            } else {
+                Hint::next_event
+            };
+            (!self.is_playing).then(|| resume(lang))
+        } else {
+            self.goal(lang).map(|(_, hint)| hint)
         }
-        let (_, hint) = self.goal(lang).filter(|_| !self.is_result_pending)?;
-        Some((hint.action, hint.text))
     }
 
     /// Returns whether to show the takeaway. It waits for playback, so that it does not reveal the
@@ -210,9 +216,8 @@ impl<S: State> Demo<S> {
         !self.is_playing && self.clock.as_ref().is_some_and(|it| !it.is_over())
     }
 
-    /// Records the discoveries that the state shows, and returns whether any of them is new.
-    fn observe(&mut self) -> bool {
-        let found_before = self.found;
+    /// Records the discoveries that the state shows.
+    fn observe(&mut self) {
         for (bit, discovery) in self.state.discoveries().into_iter().enumerate() {
             if self.state.shows(discovery) {
                 self.found |= 1 << bit;
@@ -220,7 +225,6 @@ impl<S: State> Demo<S> {
                 self.found &= !(1 << bit);
             }
         }
-        self.found & !found_before != 0
     }
 
     /// Moves the clock. Returns `None` if there is nothing to play.
@@ -330,8 +334,8 @@ impl<S: State> Reducible for Demo<S> {
             demo.past.push(self.code.clone());
             demo.future.clear();
         }
+        demo.observe();
         Rc::new(Demo {
-            has_discovered: demo.observe(),
             is_result_pending: false,
             outcome: demo.state.outcome(),
             clock: demo.state.clock(),
@@ -351,7 +355,7 @@ impl<S: State> Demo<S> {
     /// Follows the hints until there is none. Returns the figure after each action.
     pub(crate) fn follow(mut self: Rc<Self>) -> Vec<Rc<Self>> {
         let mut steps = Vec::new();
-        while let Some((action, _)) = self.hint(Lang::En) {
+        while let Some(Hint { action, .. }) = self.hint(Lang::En) {
             self = self.reduce(action);
             steps.push(self.clone());
             assert!(steps.len() < 40, "the hints loop at {}", self.code);

@@ -115,7 +115,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         (
             code,
             demo.link(),
-            demo.hint(lang),
+            demo.hint(lang).map(|hint| (hint.action, hint.text)),
             Rc::<[Cue]>::from(cues),
             elapsed,
         )
@@ -139,7 +139,10 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
     let (next, hint) = hint.unzip();
     let suggest_reset = next == Some(Action::Tool(Tool::Reset));
     let (is_playing, is_paused) = (demo.is_playing, demo.is_paused());
-    let suggested = is_paused && next == Some(Action::Playback(Playback::Next));
+    let suggested = match next {
+        Some(Action::Playback(playback)) => Some(playback),
+        _ => None,
+    };
     let view = demo.state.view(&Context {
         lang,
         next: match next {

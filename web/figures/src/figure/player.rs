@@ -36,8 +36,8 @@ pub(super) struct PlayerProps {
     pub(super) is_playing: bool,
     /// Whether to show the button that skips to the next event.
     pub(super) can_step: bool,
-    /// Whether to highlight the button for the next event.
-    pub(super) suggested: bool,
+    /// The command whose button is highlighted as the suggestion.
+    pub(super) suggested: Option<Playback>,
     /// The root of the figure.
     pub(super) figure: NodeRef,
     pub(super) dispatch: Callback<Playback>,
@@ -95,7 +95,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
         <div class="player">
             <button
                 type="button"
-                class="button"
+                class={classes!("button", (suggested == Some(toggle)).then_some("suggested"))}
                 data-action="play"
                 title={toggle_label}
                 aria-label={toggle_label}
@@ -104,7 +104,7 @@ pub(super) fn Player(props: &PlayerProps) -> Html {
                 <Icon {shape} />
             </button>
             if can_step {
-                <Button action="step" {suggested} onclick={dispatch.reform(|()| Playback::Next)}>
+                <Button action="step" suggested={suggested == Some(Playback::Next)} onclick={dispatch.reform(|()| Playback::Next)}>
                     { step_label.text(lang) }
                 </Button>
             }

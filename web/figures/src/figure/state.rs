@@ -110,8 +110,8 @@ pub(crate) trait State: Clone + 'static {
     /// discovery, and every discovery must be reachable from the opening state.
     fn hint(&self, discovery: Self::Discovery, lang: Lang) -> Option<Hint<Self::Click>>;
 
-    /// Returns the hint that makes an unreachable discovery reachable again. By default, it
-    /// suggests Reset.
+    /// Returns the hint that makes an unreachable discovery reachable again, or brings it closer:
+    /// a [`Hint::setting`] if one setting is in the way. By default, it suggests Reset.
     fn restart_hint(&self, _discovery: Self::Discovery, lang: Lang) -> Hint<Self::Click> {
         Hint::reset(lang)
     }

@@ -1,15 +1,12 @@
-//! Explores the states of a figure, and writes a script of what a reader sees by following its
-//! hints.
+//! What the tests of all figures share, and the script of what a reader sees by following the hints.
 //!
 //! The [parent module](super) defines *discovery*, *verdict* and *opening* state.
 
 use super::{Action, Context, Demo, State, View};
-use crate::prerender::render;
 use std::collections::{HashSet, VecDeque};
 use std::hash::Hash;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_lessons::permalink;
 use tsunagu_ui::components::VerdictProps;
 use yew::prelude::*;
 
@@ -22,7 +19,17 @@ impl<S: State> Demo<S> {
 
     /// Returns the action that the hint suggests, if there is one.
     pub(crate) fn suggestion(&self) -> Option<Action<S::Click>> {
-        self.hint(Lang::En).map(|(action, _)| action)
+        self.hint(Lang::En).map(|hint| hint.action)
+    }
+
+    /// Renders the moment on the clock in English, with the control of `next` outlined.
+    pub(super) fn view(&self, next: Option<S::Click>) -> View {
+        self.state.view(&Context {
+            lang: Lang::En,
+            next,
+            on_click: Callback::noop(),
+            clock: self.clock.clone(),
+        })
     }
 }
 
@@ -48,64 +55,10 @@ pub(crate) fn reachable<S: State, K: Hash + Eq>(
     states
 }
 
-/// Asserts, for each discovery with a hint in `start`, that the suggested control is drawn and
-/// outlined, and that following the hints reaches the discovery.
-fn assert_hints_reach_discoveries<S: State>(start: &S) {
-    const MAX_CLICKS: usize = 12;
-    let next_click = |state: &S, goal| match state.hint(goal, Lang::En)?.action {
-        Action::Click(click) => Some(click),
-        _ => None,
-    };
-    for (index, goal) in start.discoveries().into_iter().enumerate() {
-        let Some(first) = next_click(start, goal).filter(|_| !start.shows(goal)) else {
-            continue;
-        };
-        let route = format!("discovery {index} from {}", start.permalink());
-        let body = render(view(start, Some(first), Lang::En).body);
-        assert!(body.contains("suggested"), "nothing is outlined: {route}");
-
-        let mut state = start.clone();
-        for _ in 0..MAX_CLICKS {
-            if !state.shows(goal) {
-                let click = next_click(&state, goal);
-                state.apply(click.unwrap_or_else(|| panic!("the hints give up: {route}")));
-            }
-        }
-        assert!(state.shows(goal), "the hints loop: {route}");
-    }
-}
-
-fn assert_link_opens_the_same_verdicts<S: State>(state: &S) {
-    let code = state.permalink();
-    let linked = permalink::decode(&code).and_then(|link| state.restore(&link.body));
-    let verdicts = |state: &S| verdict_text(&view(state, None, Lang::En).verdicts);
-    let linked = linked.unwrap_or_else(|error| panic!("{code}: {error}"));
-    // This verdict of `volumes` is about the PVC that a setting has replaced, which a link lacks.
-    if !verdicts(state).contains("A new setting starts afresh") {
-        assert_eq!(verdicts(&linked), verdicts(state), "{code}");
-    }
-}
-
-/// Asserts that every discovery has a hint in the `opening` state, and checks the hints and the link
-/// of each [`reachable`] state.
-pub(crate) fn explore<S: State, K: Hash + Eq>(
-    opening: S,
-    clicks: &[S::Click],
-    situation: impl Fn(&S) -> K,
-) {
-    for (index, goal) in opening.discoveries().into_iter().enumerate() {
-        assert!(opening.hint(goal, Lang::En).is_some(), "discovery {index}");
-    }
-    for state in reachable(opening, clicks, situation) {
-        assert_hints_reach_discoveries(&state);
-        assert_link_opens_the_same_verdicts(&state);
-    }
-}
-
-pub(crate) fn view<S: State>(state: &S, next: Option<S::Click>, lang: Lang) -> View {
+pub(crate) fn view<S: State>(state: &S, lang: Lang) -> View {
     state.view(&Context {
         lang,
-        next,
+        next: None,
         on_click: Callback::noop(),
         clock: state.clock(),
     })
@@ -134,8 +87,7 @@ pub(crate) fn script<S: State>(opening: S, lang: Lang) -> String {
         .chain(start.clone().follow())
         .zip(1..)
     {
-        assert_link_opens_the_same_verdicts(&demo.state);
-        let view = view(&demo.state, None, lang);
+        let view = view(&demo.state, lang);
         for line in (verdict_text(&view.verdicts) + &view.evidence.unwrap_or_default())
             .lines()
             .filter(|it| !it.is_empty())
@@ -143,7 +95,7 @@ pub(crate) fn script<S: State>(opening: S, lang: Lang) -> String {
             script += &format!("    {line}\n");
         }
         script += &match demo.hint(lang) {
-            Some((_, hint)) => format!("{number:2}. {hint}\n"),
+            Some(hint) => format!("{number:2}. {}\n", hint.text),
             None => format!(" => {}\n", view.takeaway),
         };
         goals.extend(demo.goal(lang).map(|(goal, _)| goal));

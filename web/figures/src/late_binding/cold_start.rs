@@ -22,6 +22,9 @@ const SPEED: u32 = 3;
 /// The playback time after the last event, in milliseconds, in which its motion can finish.
 const TAIL: u32 = 1_000;
 
+/// The number of clicks that the hint for a rush asks for.
+const RUSH: usize = 5;
+
 /// The state is copied for every frame, so it is behind an [`Rc`].
 impl State for Rc<Comparison> {
     type Click = Arrival;
@@ -69,6 +72,7 @@ impl State for Rc<Comparison> {
         let sessions = &self.warm.sessions;
         let at = match discovery {
             _ if sessions.len() == MAX_USERS => return None,
+            Discovery::Rush if sessions.len() + RUSH > MAX_USERS => return None,
             Discovery::Rush => sessions
                 .last()
                 .map_or(Millis::ZERO, |it| it.arrival.at + Millis::secs(1)),
@@ -76,7 +80,7 @@ impl State for Rc<Comparison> {
         };
         let is_new_user = discovery == Discovery::NewVolume;
         let arrival = Arrival { at, is_new_user };
-        Some(Hint::click(arrival, discovery.text(lang)))
+        Some(Hint::click(arrival, discovery, lang))
     }
 
     fn clock(&self) -> Option<Clock> {
@@ -139,22 +143,45 @@ impl State for Rc<Comparison> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::testing::explore;
+    use crate::figure::exploration::Explorable;
     use crate::figure::{Action, Demo, Playback};
+    use messages::truth;
+    use std::hash::Hash;
+    use tsunagu_lessons::truth::Check;
     use yew::Reducible;
+
+    impl Explorable for Rc<Comparison> {
+        fn clicks(&self, clock: Option<&Clock>) -> Vec<Arrival> {
+            let at = clock.map(Clock::now).unwrap_or_default();
+            [false, true]
+                .map(|is_new_user| Arrival { at, is_new_user })
+                .into()
+        }
+
+        fn situation(&self) -> impl Hash {
+            // The number of users matters only until the pool is empty, and near the limit.
+            let (users, last) = (self.warm.sessions.len(), self.warm.sessions.last());
+            let count = (users <= RUSH || users >= MAX_USERS - RUSH).then_some(users);
+            (count, last.map(|it| it.delay()))
+        }
+
+        fn check_verdict(&self, clock: Option<&Clock>) -> Vec<Check> {
+            truth::check(self, clock.map(Clock::now).unwrap_or_default())
+        }
+
+        fn check_hint(&self, hint: &Hint<Arrival>, after: &Self) -> Option<Check> {
+            hint.check::<Discovery, Comparison>(self, after)
+        }
+
+        fn other_starts(&self) -> Vec<Self> {
+            let unhurried = (0..MAX_USERS - RUSH).map(|user| arrival(20 * user as u64, false));
+            vec![Demo::after(self.clone(), unhurried).state.clone()]
+        }
+    }
 
     fn arrival(seconds: u64, is_new_user: bool) -> Arrival {
         let at = Millis::secs(seconds);
         Arrival { at, is_new_user }
-    }
-
-    #[test]
-    fn the_hints_work_in_every_state() {
-        let clicks = [arrival(0, false), arrival(0, true), arrival(15, false)];
-        explore(Rc::<Comparison>::default(), &clicks, |state| {
-            let sessions = &state.warm.sessions;
-            (sessions.len().min(6), sessions.last().map(|it| it.delay()))
-        });
     }
 
     #[test]

@@ -62,17 +62,19 @@ impl Drawn for HostMount {
 
     fn hint(&self, goal: Status, lang: Lang) -> Option<Hint<Action>> {
         let (action, text) = next_action(self, goal)?;
-        Some(Hint::click(action, text.text(lang)))
+        Some(Hint::click(action, text, lang))
     }
 
     fn is_prelude(discovery: Status) -> bool {
         matches!(discovery, Status::FilesWiped | Status::Working)
     }
 
-    fn restart_hint(goal: Status, lang: Lang) -> Hint<Action> {
-        match goal {
-            Status::FilesKept => Hint::reset_to_try(HintText::ResetToSave.text(lang)),
-            _ => Hint::reset(lang),
+    fn restart_hint(&self, goal: Status, lang: Lang) -> Hint<Action> {
+        let mut settings = Setting::ALL.into_iter();
+        match (goal, settings.rfind(|it| !it.is_on(self.world.template()))) {
+            (Status::FilesKept, _) => Hint::reset_to_try(HintText::ResetToSave, lang),
+            (_, Some(setting)) => Hint::setting(Action::Toggle(setting), setting.into(), lang),
+            (_, None) => Hint::reset(lang),
         }
     }
 
@@ -300,16 +302,36 @@ fn link(is_on_node: bool, is_in_pod: bool) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::testing::explore;
+    use crate::figure::Clock;
+    use crate::figure::exploration::Explorable;
+    use crate::late_binding::session::Session;
+    use messages::truth;
+    use std::hash::Hash;
+    use tsunagu_lessons::truth::Check;
 
-    #[test]
-    fn the_hints_work_in_every_state() {
-        for scene in [UNMOUNT_SCENE, MOUNT_SCENE] {
-            explore(scene.clone().open(), scene.controls, |session| {
-                let template = session.scenario.world.template();
-                let settings = Setting::ALL.map(|setting| setting.is_on(template));
-                (session.scenario.status(), settings)
-            });
+    impl Explorable for Session<HostMount> {
+        fn clicks(&self, _: Option<&Clock>) -> Vec<Action> {
+            self.scene.controls.to_vec()
+        }
+
+        fn situation(&self) -> impl Hash {
+            let template = self.scenario.world.template();
+            (
+                self.scenario.status(),
+                Setting::ALL.map(|setting| setting.is_on(template)),
+            )
+        }
+
+        fn check_verdict(&self, _: Option<&Clock>) -> Vec<Check> {
+            truth::check(&self.scenario)
+        }
+
+        fn check_hint(&self, hint: &Hint<Action>, after: &Self) -> Option<Check> {
+            hint.check::<HintText, _>(&self.scenario.world, &after.scenario.world)
+        }
+
+        fn is_solved(&self) -> bool {
+            truth::has_kept_files(&self.scenario.world)
         }
     }
 }

@@ -35,7 +35,7 @@ impl Drawn for GuideRun {
             Omission::StopAgent => HintText::StopAgent,
             _ => HintText::ClaimFinalizer,
         };
-        Some(Hint::click(goal, text.text(lang)))
+        Some(Hint::click(goal, text, lang))
     }
 
     fn picture(&self, _: &Scene<GuideRun>, context: &Context<Omission>) -> Html {
@@ -43,11 +43,15 @@ impl Drawn for GuideRun {
     }
 }
 
+/// Returns the frames that have a row. The figure is about ending a session, so one row stands for
+/// all that follows the claim.
+fn drawn_frames(run: &GuideRun) -> impl Iterator<Item = &Frame> {
+    (run.frames.iter()).filter(|frame| !matches!(frame.stage, Stage::PodFinalizer | Stage::Mount))
+}
+
 fn picture(run: &GuideRun, context: &Context<Omission>) -> Html {
     let (lang, next, toggle) = (context.lang, context.next, &context.on_click);
-    // The figure is about ending a session, so one row stands for all that follows the claim.
-    let is_drawn = |frame: &&Frame| !matches!(frame.stage, Stage::PodFinalizer | Stage::Mount);
-    let frames = Vec::from_iter(run.frames.iter().filter(is_drawn));
+    let frames = Vec::from_iter(drawn_frames(run));
     let row = |(index, frame): (usize, &&Frame)| {
         let stage = frame.stage;
         let text = html! {
@@ -195,12 +199,28 @@ fn columns(world: &World, before: Option<&World>, next_pod: PodId, lang: Lang) -
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::testing::explore;
+    use crate::figure::Clock;
+    use crate::figure::exploration::Explorable;
+    use crate::late_binding::session::Session;
+    use messages::truth;
+    use std::hash::Hash;
+    use tsunagu_lessons::truth::Check;
 
-    #[test]
-    fn the_hints_work_in_every_state() {
-        explore(SCENE.open(), SCENE.controls, |session| {
-            session.scenario.omission
-        });
+    impl Explorable for Session<GuideRun> {
+        fn clicks(&self, _: Option<&Clock>) -> Vec<Omission> {
+            self.scene.controls.to_vec()
+        }
+
+        fn situation(&self) -> impl Hash {
+            self.scenario.omission
+        }
+
+        fn check_verdict(&self, _: Option<&Clock>) -> Vec<Check> {
+            truth::check(&self.scenario, drawn_frames(&self.scenario))
+        }
+
+        fn check_hint(&self, hint: &Hint<Omission>, after: &Self) -> Option<Check> {
+            hint.check::<HintText, _>(&self.scenario, &after.scenario)
+        }
     }
 }

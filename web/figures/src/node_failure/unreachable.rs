@@ -8,8 +8,9 @@ use crate::figure::{Context, Figure, Hint, State, View, failure_props, figure, s
 use crate::storage::{Column, Line, Orders, Script};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::node_failure::unreachable::text::{self as messages, Discovery, Label};
 use tsunagu_lessons::node_failure::unreachable::{
-    self, Click, Cluster, Discovery, FAILED_NODE, Frame, Text, UserAction,
+    self, Click, Cluster, FAILED_NODE, Frame, UserAction,
 };
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::cluster::examples::Failure;
@@ -17,7 +18,11 @@ use tsunagu_ui::components::{Button, FileDisk, PodPicture, PodState, Pods, Write
 use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = figure!(unreachable::SLUG, Text::Title, Unreachable::new(Vec::new()));
+pub const FIGURE: Figure = figure!(
+    unreachable::SLUG,
+    Label::Title,
+    Unreachable::new(Vec::new())
+);
 
 const POD: &str = "web-0";
 const NODES: [(&str, Column); 2] = [("node-a", Column::Left), ("node-b", Column::Right)];
@@ -81,10 +86,7 @@ impl State for Unreachable {
 
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
         let failure = self.clusters.iter().find(|it| !it.is_forced())?.failure;
-        Some(Hint::click(
-            (failure, UserAction::Force),
-            discovery.text(lang),
-        ))
+        Some(Hint::click((failure, UserAction::Force), discovery, lang))
     }
 
     fn clock(&self) -> Option<Clock> {
@@ -118,16 +120,15 @@ impl State for Unreachable {
             }
             .render()
         });
-        let in_progress = clock.filter(|it| !it.is_settled()).map(Clock::event);
         View {
             class: "unreachable".into(),
             body: html! { <div class="clusters">{ for clusters }</div> },
-            verdicts: vec![failure_props(unreachable::verdict(
+            verdicts: vec![failure_props(messages::verdict(
                 self.last(),
-                in_progress,
+                in_progress(clock),
                 lang,
             ))],
-            takeaway: Text::Takeaway.text(lang),
+            takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }
     }
@@ -139,6 +140,11 @@ fn clock(cluster: &Cluster) -> Option<Clock> {
     cluster
         .is_forced()
         .then(|| Clock::compressed(&events).with_last_writes())
+}
+
+/// Returns the index of the frame that is shown, unless the move is over.
+fn in_progress(clock: Option<&Clock>) -> Option<usize> {
+    clock.filter(|it| !it.is_settled()).map(Clock::event)
 }
 
 fn frame(cluster: &Cluster, playback: Option<&Clock>) -> Frame {
@@ -179,7 +185,7 @@ impl Picture<'_> {
     fn render(&self) -> Html {
         let (cluster, lang) = (self.cluster, self.context.lang);
         let (name, frame) = (
-            unreachable::name(cluster.failure, lang),
+            messages::name(cluster.failure, lang),
             frame(cluster, self.playback),
         );
         let is_ready = cluster
@@ -203,10 +209,10 @@ impl Picture<'_> {
                         { for (0..2).map(|node| self.node(node, frame)) }
                     }
                     <p class={classes!("cover", (!self.is_covered).then_some("lifted"))}>
-                        { Text::Covered.text(lang) }
+                        { Label::Covered.text(lang) }
                     </p>
                 </div>
-                { self.button("force", UserAction::Force, Text::Force) }
+                { self.button("force", UserAction::Force, Label::Force) }
             </div>
         }
     }
@@ -224,7 +230,11 @@ impl Picture<'_> {
             writer: Some(Writer(index)),
         };
         let has_failed = index == FAILED_NODE.index();
-        let problem = if is_running { Text::CutOff } else { Text::Off };
+        let problem = if is_running {
+            Label::CutOff
+        } else {
+            Label::Off
+        };
         html! {
             <>
                 { Line { from: Column::Center, to, state, refusal: None }.render(name, lang) }
@@ -233,14 +243,14 @@ impl Picture<'_> {
                     <em>{ has_failed.then(|| problem.text(lang)) }</em>
                     <Pods {lang} pods={Vec::from_iter(is_running.then_some(pod))} {attached} />
                     if has_failed && self.cluster.failure == Failure::Network && !self.cluster.is_forced() {
-                        { self.button("power-off", UserAction::PowerOff, Text::PowerOff) }
+                        { self.button("power-off", UserAction::PowerOff, Label::PowerOff) }
                     }
                 </div>
             </>
         }
     }
 
-    fn button(&self, action: &'static str, step: UserAction, label: Text) -> Html {
+    fn button(&self, action: &'static str, step: UserAction, label: Label) -> Html {
         let click = (self.cluster.failure, step);
         // Both choices are highlighted, so that the hint does not give away the answer.
         let suggested = self
@@ -255,24 +265,32 @@ impl Picture<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::testing::explore;
+    use crate::figure::exploration::Explorable;
+    use messages::truth;
+    use std::hash::Hash;
+    use tsunagu_lessons::truth::Check;
 
-    #[test]
-    fn the_hints_work_in_every_state() {
-        let clicks = Failure::ALL
-            .map(|failure| [UserAction::PowerOff, UserAction::Force].map(|step| (failure, step)));
-        explore(
-            Unreachable::new(Vec::new()),
-            clicks.as_flattened(),
-            |state| {
-                (state.clusters.each_ref()).map(|it| {
-                    (
-                        it.is_forced(),
-                        Frame::new(&it.world).running,
-                        it.is_damaged(),
-                    )
-                })
-            },
-        );
+    impl Explorable for Unreachable {
+        fn clicks(&self, _: Option<&Clock>) -> Vec<Click> {
+            let mut clicks = Vec::from(Failure::ALL.map(|failure| (failure, UserAction::Force)));
+            if !self.clicks.is_empty() && !self.clusters[Failure::Network as usize].is_forced() {
+                clicks.push((Failure::Network, UserAction::PowerOff));
+            }
+            clicks
+        }
+
+        fn situation(&self) -> impl Hash {
+            let clusters = (self.clusters.each_ref())
+                .map(|it| (it.is_forced(), Frame::new(&it.world).running));
+            (clusters, self.last().map(|it| it.failure))
+        }
+
+        fn check_verdict(&self, clock: Option<&Clock>) -> Vec<Check> {
+            vec![truth::check(self.last(), in_progress(clock))]
+        }
+
+        fn check_hint(&self, hint: &Hint<Click>, after: &Self) -> Option<Check> {
+            hint.check::<Discovery, _>(&self.clicks, &after.clicks)
+        }
     }
 }

@@ -62,8 +62,8 @@ impl State for Rc<Run> {
 
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
         let (part, step) = next_part(self.result(), discovery)?;
-        let text = messages::hint(step, part, lang);
-        Some(Hint::click(self.click_at_end(part), text))
+        let hint = Hint::click(self.click_at_end(part), step, lang);
+        Some(hint.with(&[("part", messages::part(part, lang))]))
     }
 
     /// Returns a clock with one event per tick. Before the first click, it is paused at its start.
@@ -142,19 +142,32 @@ fn next_part(status: &Status, goal: Discovery) -> Option<(Part, Discovery)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::testing::explore;
+    use crate::figure::exploration::Explorable;
     use crate::figure::{Action, Demo, Playback};
+    use messages::truth;
+    use std::hash::Hash;
+    use tsunagu_lessons::truth::Check;
     use yew::Reducible;
 
-    #[test]
-    fn the_hints_work_in_every_state() {
-        let tick = usize::MAX;
-        let clicks = Part::ALL.map(|part| Click { part, tick });
-        explore(Rc::<Run>::default(), &clicks, |run| {
-            let status = run.result();
+    impl Explorable for Rc<Run> {
+        fn clicks(&self, clock: Option<&Clock>) -> Vec<Click> {
+            let tick = clock.map_or(0, Clock::event);
+            Part::ALL.map(|part| Click { part, tick }).into()
+        }
+
+        fn situation(&self) -> impl Hash {
+            let status = self.result();
             let pod = status.pod().map(|(node, pod)| (node as usize, pod.state));
             (Part::ALL.map(|part| status.is_on(part)), pod)
-        });
+        }
+
+        fn check_verdict(&self, clock: Option<&Clock>) -> Vec<Check> {
+            truth::check(&self.ticks()[clock.map_or(0, Clock::event)..])
+        }
+
+        fn check_hint(&self, hint: &Hint<Click>, after: &Self) -> Option<Check> {
+            hint.check::<Discovery, _>(self.result(), after.result())
+        }
     }
 
     #[test]
@@ -164,7 +177,7 @@ mod tests {
         let restored = Demo::after(Rc::<Run>::default(), parts.map(click));
         let waiting = restored.reduce(Action::Playback(Playback::Start));
         let interrupted = waiting.reduce(Action::Click(click(Part::M1)));
-        let (_, hint) = interrupted.hint(Lang::En).expect("a hint");
+        let hint = interrupted.hint(Lang::En).expect("a hint").text;
         assert!(hint.contains("Quorum takes two members"), "{hint}");
     }
 

@@ -64,7 +64,7 @@ impl State for SingleFailure {
             Discovery::Stops => "switch-a",
         };
         let domain = self.world().placement().domain_named(name);
-        Some(Hint::click(domain, discovery.text(lang)))
+        Some(Hint::click(domain, discovery, lang))
     }
 
     fn view(&self, context: &Context<Option<DomainId>>) -> View {
@@ -95,12 +95,32 @@ impl State for SingleFailure {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::testing::explore;
+    use crate::figure::Clock;
+    use crate::figure::exploration::Explorable;
+    use messages::truth;
+    use std::hash::Hash;
+    use tsunagu_lessons::truth::Check;
 
-    #[test]
-    fn the_hints_work_in_every_state() {
-        let domains = SingleFailure::default().world().placement().domain_ids();
-        let clicks = Vec::from_iter(domains.iter().map(Some));
-        explore(SingleFailure::default(), &clicks, State::permalink);
+    impl Explorable for SingleFailure {
+        fn clicks(&self, _: Option<&Clock>) -> Vec<Option<DomainId>> {
+            let domains = self.world().placement().domain_ids().iter();
+            domains.map(Some).chain([None]).collect()
+        }
+
+        fn situation(&self) -> impl Hash {
+            self.failed
+        }
+
+        fn check_verdict(&self, _: Option<&Clock>) -> Vec<Check> {
+            truth::check(&self.world())
+        }
+
+        fn check_hint(&self, hint: &Hint<Option<DomainId>>, after: &Self) -> Option<Check> {
+            hint.check::<Discovery, _>(&self.world(), &after.world())
+        }
+
+        fn is_solved(&self) -> bool {
+            self.world().leader().is_none()
+        }
     }
 }

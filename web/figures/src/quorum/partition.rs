@@ -5,9 +5,7 @@ mod motion;
 use super::diagram::{ClickTarget, Group, MemberSlot};
 use super::picture::{Badge, DomainSwitch, Picture, domain_name, member_name};
 use crate::figure::motion::{Cue, with_feedback_last};
-use crate::figure::{
-    Action, Clock, Context, Figure, Hint, Playback, State, View, figure, verdict_props,
-};
+use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_props};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
@@ -117,14 +115,12 @@ impl State for Vpn {
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
         use Discovery::{Failover, LocalCommit, MinorityWrite, RemoteCommit};
         let state = &self.state;
-        let reveal = |click| Hint::click(click, discovery.text(lang));
+        let reveal = |click| Hint::click(click, discovery, lang);
         let is_failing_over = state
             .failover
             .is_some_and(|it| it.stage < Stage::SteppedDown);
         Some(match (discovery, Side::of(state.leader())) {
-            (Failover | MinorityWrite, _) if is_failing_over => {
-                Hint::new(Action::Playback(Playback::Next), HintText::Next.text(lang))
-            }
+            (Failover | MinorityWrite, _) if is_failing_over => Hint::next_event(lang),
             (MinorityWrite, _) if state.is_cut() => reveal(Click::Write(Side::Minority)),
             _ if state.is_cut() => return None,
             (LocalCommit, Side::Minority) => return None,
@@ -133,11 +129,15 @@ impl State for Vpn {
             }
             (RemoteCommit | Failover, Side::Majority) => {
                 let member = Side::Minority.first_member();
-                Hint::click(Click::MoveLeader(member), HintText::MoveLeader.text(lang))
+                Hint::click(Click::MoveLeader(member), HintText::MoveLeader, lang)
             }
             (Failover, Side::Minority) => reveal(Click::ToggleVpn),
-            (MinorityWrite, _) => Hint::click(Click::ToggleVpn, HintText::Cut.text(lang)),
+            (MinorityWrite, _) => Hint::click(Click::ToggleVpn, HintText::Cut, lang),
         })
+    }
+
+    fn restart_hint(&self, _: Discovery, lang: Lang) -> Hint<Click> {
+        Hint::click(Click::ToggleVpn, HintText::Repair, lang)
     }
 
     fn view(&self, context: &Context<Click>) -> View {
@@ -270,8 +270,41 @@ fn step_item(step: Step) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::testing::explore;
+    use crate::figure::exploration::Explorable;
+    use messages::truth;
+    use std::hash::Hash;
+    use tsunagu_lessons::truth::Check;
     use tsunagu_model::quorum::{MemberId, Numbered};
+
+    impl Explorable for Vpn {
+        fn clicks(&self, _: Option<&Clock>) -> Vec<Click> {
+            let mut clicks = vec![
+                Click::ToggleVpn,
+                Click::Write(Side::Majority),
+                Click::Write(Side::Minority),
+            ];
+            clicks.extend([0, 1, 2].map(MemberId::numbered).map(Click::MoveLeader));
+            // The player's button goes to the next stage or, at the end, to the first.
+            let stage = self.state.next_stage().unwrap_or(Stage::Cut);
+            clicks.extend(self.state.failover.map(|_| Click::Seek(stage)));
+            clicks
+        }
+
+        fn situation(&self) -> impl Hash {
+            let stage = self.state.failover.map(|failover| failover.stage as u8);
+            (self.state.leader(), self.state.is_cut(), stage)
+        }
+
+        fn check_verdict(&self, _: Option<&Clock>) -> Vec<Check> {
+            truth::check(&self.state)
+        }
+
+        fn check_hint(&self, hint: &Hint<Click>, after: &Self) -> Option<Check> {
+            let (before, after) = (&self.state, &after.state);
+            (hint.check::<Discovery, _>(before, after))
+                .or_else(|| hint.check::<HintText, _>(before, after))
+        }
+    }
 
     #[test]
     fn going_back_undoes_a_transfer_after_the_election() {
@@ -288,20 +321,5 @@ mod tests {
         vpn.apply(Click::Seek(Stage::Cut));
         vpn.apply(Click::Seek(Stage::Elected));
         assert_ne!(vpn.state.leader(), m2);
-    }
-
-    #[test]
-    fn the_hints_work_in_every_state() {
-        let mut clicks = vec![
-            Click::ToggleVpn,
-            Click::Write(Side::Majority),
-            Click::Write(Side::Minority),
-        ];
-        clicks.extend([0, 1, 2].map(MemberId::numbered).map(Click::MoveLeader));
-        clicks.extend(Stage::ALL.map(Click::Seek));
-        explore(Vpn::new(Vec::new()), &clicks, |Vpn { state, .. }| {
-            let stage = state.failover.map(|failover| failover.stage as u8);
-            (state.leader(), state.is_cut(), stage)
-        });
     }
 }

@@ -95,28 +95,32 @@ impl State for Placement {
     }
 
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
-        let choose = |fourth| Hint::click(Click::SetFourth(fourth), discovery.text(lang));
+        let choose = |fourth| Hint::click(Click::SetFourth(fourth), discovery, lang);
         let host = match discovery {
-            Discovery::Learner => return Some(choose(FourthMember::Learner)),
+            Discovery::Learner => {
+                let layout = self.layout.with_fourth(FourthMember::Learner);
+                let sites: Domains = layout.members().map(|(_, host)| host.site()).collect();
+                let is_third_site = (layout.voting_sites().len(), sites.len()) == (2, 3);
+                return is_third_site.then(|| choose(FourthMember::Learner));
+            }
             Discovery::Voter => return Some(choose(FourthMember::Voter)),
             Discovery::SeparateHosts => Host::A2,
             Discovery::ThreeSites => Host::C1,
         };
         let member = Placement::movable_member();
         let moved = self.layout.with_member_on(member, host);
-        let is_solution =
-            self.layout.fourth() == FourthMember::Absent && Placement::new(moved).shows(discovery);
+        let is_solution = Placement::new(moved).shows(discovery);
         is_solution.then(|| {
             if self.selected == member {
-                Hint::click(Click::Move(member, host), discovery.text(lang))
+                Hint::click(Click::Move(member, host), discovery, lang)
             } else {
-                Hint::click(Click::Select(member), HintText::Select.text(lang))
+                Hint::click(Click::Select(member), HintText::Select, lang)
             }
         })
     }
 
     fn restart_hint(&self, _: Discovery, lang: Lang) -> Hint<Click> {
-        Hint::reset_to_try(HintText::Reset.text(lang))
+        Hint::reset_to_try(HintText::Reset, lang)
     }
 
     fn dropped(&self, member: &str, host: &str) -> Option<Click> {
@@ -310,17 +314,42 @@ impl Parts<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::testing::explore;
+    use crate::figure::Clock;
+    use crate::figure::exploration::Explorable;
+    use messages::truth;
+    use std::hash::Hash;
+    use tsunagu_lessons::truth::Check;
 
-    #[test]
-    fn the_hints_work_in_every_placement_of_three_members() {
-        let moves =
-            [0, 1, 2].map(|id| Host::ALL.map(|host| Click::Move(MemberId::numbered(id), host)));
-        let clicks = [
-            moves.as_flattened(),
-            &FourthMember::ALL.map(Click::SetFourth),
-        ]
-        .concat();
-        explore(Placement::new(Layout::default()), &clicks, State::permalink);
+    impl Explorable for Placement {
+        fn clicks(&self, _: Option<&Clock>) -> Vec<Click> {
+            let members = || self.layout.members().map(|(id, _)| id);
+            let moves = members().flat_map(|id| Host::ALL.map(|host| Click::Move(id, host)));
+            (moves.chain(members().map(Click::Select)))
+                .chain(FourthMember::ALL.map(Click::SetFourth))
+                .collect()
+        }
+
+        fn situation(&self) -> impl Hash {
+            let hosts = Vec::from_iter(self.layout.members().map(|(_, host)| host as u8));
+            (
+                hosts,
+                self.layout.fourth() as u8,
+                self.selected == Placement::movable_member(),
+            )
+        }
+
+        fn check_verdict(&self, _: Option<&Clock>) -> Vec<Check> {
+            truth::check(self.layout)
+        }
+
+        fn check_hint(&self, hint: &Hint<Click>, after: &Self) -> Option<Check> {
+            let (before, after) = (&self.layout, &after.layout);
+            (hint.check::<Discovery, _>(before, after))
+                .or_else(|| hint.check::<HintText, _>(before, after))
+        }
+
+        fn is_solved(&self) -> bool {
+            truth::survives_any_failure(self.layout)
+        }
     }
 }

@@ -7,8 +7,9 @@ use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_p
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
-use tsunagu_lessons::quorum::slow_vpn::{Discovery, ROUND_TRIPS, SLUG, SlowVpn, Stage, Text};
+use tsunagu_lessons::quorum::slow_vpn::{ROUND_TRIPS, SLUG, SlowVpn, Stage};
 use tsunagu_lessons::quorum::text::partition::round_trip;
+use tsunagu_lessons::quorum::text::slow_vpn::{self as messages, Discovery, Label};
 use tsunagu_model::quorum::LinkMargin;
 use tsunagu_model::time::Millis;
 use tsunagu_ui::components::Switch;
@@ -16,7 +17,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = figure!(SLUG, Text::Title, SlowVpn::default());
+pub const FIGURE: Figure = figure!(SLUG, Label::Title, SlowVpn::default());
 
 /// The member that leads at first. It is drawn at the far end, so that no message passes over it
 /// once it has stopped.
@@ -29,6 +30,11 @@ const MIN_HOP: u32 = 140;
 /// Returns the playback time of a duration, which is at half speed.
 fn played(time: Millis) -> u32 {
     2 * time.0 as u32
+}
+
+/// Returns the stage at the position of the clock.
+fn stage(vpn: SlowVpn, clock: Option<&Clock>) -> Stage {
+    vpn.stages()[clock.map_or(0, Clock::event)].1
 }
 
 /// An action on one of the figure's controls.
@@ -97,7 +103,7 @@ impl State for SlowVpn {
             (Discovery::Election, false) => (Click::ToggleLeader, Discovery::Election),
             _ => (Click::Slide(ROUND_TRIPS.len() - 1), Discovery::Local),
         };
-        Some(Hint::click(click, text.text(lang)))
+        Some(Hint::click(click, text, lang))
     }
 
     fn clock(&self) -> Option<Clock> {
@@ -133,7 +139,7 @@ impl State for SlowVpn {
     fn view(&self, context: &Context<Click>) -> View {
         let (lang, world) = (context.lang, &self.world());
         let time = round_trip(self.round_trip(), lang);
-        let (_, stage) = self.stages()[context.clock.as_ref().map_or(0, Clock::event)];
+        let stage = stage(*self, context.clock.as_ref());
         let candidate = world.leader().filter(|_| stage != Stage::Silence);
         let member = |slot: &MemberSlot| {
             let badge = match self.status(slot.member, stage) {
@@ -163,14 +169,14 @@ impl State for SlowVpn {
                 <>
                     { Picture { world, site: &site, link: Some(&link) }.render() }
                     <div class="controls">
-                        <span aria-hidden="true">{ Text::RoundTrip.text(lang) }</span>
+                        <span aria-hidden="true">{ Label::RoundTrip.text(lang) }</span>
                         <input
                             type="range"
                             class={classes!(matches!(context.next, Some(Click::Slide(_))).then_some("suggested"))}
                             data-action="round-trip"
                             max={(ROUND_TRIPS.len() - 1).to_string()}
                             value={self.position.to_string()}
-                            aria-label={Text::RoundTrip.text(lang)}
+                            aria-label={Label::RoundTrip.text(lang)}
                             aria-valuetext={time.clone()}
                             {oninput}
                         />
@@ -186,10 +192,10 @@ impl State for SlowVpn {
                 </>
             },
             verdicts: vec![verdict_props(
-                self.verdict(stage, lang),
+                messages::verdict(*self, stage, lang),
                 stage == Stage::Result && self.outcome() != "ok",
             )],
-            takeaway: Text::Takeaway.text(lang),
+            takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }
     }
@@ -198,17 +204,31 @@ impl State for SlowVpn {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::testing::explore;
+    use crate::figure::exploration::Explorable;
+    use messages::truth;
+    use std::hash::Hash;
+    use tsunagu_lessons::truth::Check;
 
-    #[test]
-    fn the_hints_work_in_every_state() {
-        let clicks = (0..ROUND_TRIPS.len())
-            .map(Click::Slide)
-            .chain([Click::ToggleLeader]);
-        explore(
-            SlowVpn::default(),
-            &Vec::from_iter(clicks),
-            State::permalink,
-        );
+    impl Explorable for SlowVpn {
+        fn clicks(&self, _: Option<&Clock>) -> Vec<Click> {
+            let slides = (0..ROUND_TRIPS.len()).map(Click::Slide);
+            slides.chain([Click::ToggleLeader]).collect()
+        }
+
+        fn situation(&self) -> impl Hash {
+            (self.position, self.is_leader_down)
+        }
+
+        fn check_verdict(&self, clock: Option<&Clock>) -> Vec<Check> {
+            truth::check(*self, stage(*self, clock))
+        }
+
+        fn check_hint(&self, hint: &Hint<Click>, after: &Self) -> Option<Check> {
+            hint.check::<Discovery, _>(self, after)
+        }
+
+        fn is_solved(&self) -> bool {
+            self.margin() == LinkMargin::Exceeded
+        }
     }
 }

@@ -7,7 +7,6 @@
 use super::Click;
 use crate::figure::Hint;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::template::fill;
 use tsunagu_lessons::volumes::text::{self as messages, Discovery, StepHint};
 use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, Setting, UserAction};
 use tsunagu_model::names::NodeId;
@@ -88,7 +87,8 @@ pub(super) fn hint(session: &Session, discovery: Discovery, lang: Lang) -> Optio
             Setting::Zones(_) => StepHint::Zones,
             Setting::Mode(_) | Setting::Binding(_) => StepHint::Binding,
         };
-        return Some(choose(setting, text, lang));
+        let hint = Hint::click(Click::Choose(setting), text, lang);
+        return Some(hint.with(&[("control", messages::option(setting, lang))]));
     }
     let action = next_action(cluster, discovery);
     let node = match cluster.scene.button_node(action) {
@@ -96,26 +96,20 @@ pub(super) fn hint(session: &Session, discovery: Discovery, lang: Lang) -> Optio
         _ => "node-a",
     };
     let control = messages::button(cluster.scene, action, lang);
-    let text = fill(
-        wording(session, discovery, action, lang),
-        &[("control", control), ("node", node)],
-    );
-    Some(Hint::click(Click::Do(action), text))
+    let hint = suggest(session, discovery, action, lang);
+    Some(hint.with(&[("control", control), ("node", node)]))
 }
 
-/// Returns the template of the hint for an action: the discovery's own text if the action makes the
-/// discovery, and otherwise a text that says what the action prepares.
-fn wording(
-    session: &Session,
-    discovery: Discovery,
-    action: UserAction,
-    lang: Lang,
-) -> &'static str {
-    let mut after = session.clone();
+/// Returns the hint for an action, with its placeholders: the discovery's own text if the action
+/// makes the discovery, and otherwise a text that says what the action prepares.
+fn suggest(session: &Session, discovery: Discovery, action: UserAction, lang: Lang) -> Hint<Click> {
+    let (click, mut after) = (Click::Do(action), session.clone());
     after.apply(action);
     let step = match action {
-        _ if shows(after.cluster(), discovery) => return discovery.text(lang),
-        UserAction::ForceDetach => return Discovery::Forced.text(lang),
+        // These two can make a discovery whose own text is about a button on a node.
+        UserAction::ForceDetach => return Hint::click(click, Discovery::Forced, lang),
+        UserAction::Detach if discovery == Discovery::Moved => StepHint::Detach,
+        _ if shows(after.cluster(), discovery) => return Hint::click(click, discovery, lang),
         UserAction::CreateClaim | UserAction::DeleteClaim => StepHint::CreateClaim,
         UserAction::Attach(_) if forced_from(session.cluster()).is_some() => {
             StepHint::AttachAfterForce
@@ -125,25 +119,24 @@ fn wording(
         UserAction::UnmountAll | UserAction::StopPods(_) => StepHint::Unmount,
         UserAction::Detach => StepHint::Detach,
     };
-    step.text(lang)
+    Hint::click(click, step, lang)
 }
 
 /// Returns the hint that makes a discovery reachable again. Reset keeps the settings, so if a
 /// setting prevents the discovery, the hint suggests changing that setting instead.
 pub(super) fn restart_hint(cluster: &Cluster, discovery: Discovery, lang: Lang) -> Hint<Click> {
-    let restore = |setting| choose(setting, StepHint::Restore, lang);
+    let offer = |it| Hint::setting(Click::Choose(it), messages::option(it, lang), lang);
     match discovery {
-        Discovery::WrongZone => restore(Setting::Binding(VolumeBindingMode::Immediate)),
-        _ if cluster.settings.zones => restore(Setting::Zones(false)),
-        Discovery::TwoWriters => Hint::reset_to_try(StepHint::ResetToForce.text(lang)),
+        _ if cluster.settings.mode != AccessMode::ReadWriteOnce => {
+            offer(Setting::Mode(AccessMode::ReadWriteOnce))
+        }
+        Discovery::WrongZone => offer(Setting::Binding(VolumeBindingMode::Immediate)),
+        _ if cluster.settings.zones => offer(Setting::Zones(false)),
+        Discovery::TwoWriters if cluster.scene == Scene::Moving => {
+            Hint::reset_to_try(StepHint::ResetToForce, lang)
+        }
         _ => Hint::reset(lang),
     }
-}
-
-fn choose(setting: Setting, text: StepHint, lang: Lang) -> Hint<Click> {
-    let control = messages::option(setting, lang);
-    let text = fill(text.text(lang), &[("control", control)]);
-    Hint::click(Click::Choose(setting), text)
 }
 
 /// Returns whether a discovery can be made without undoing what the reader has done.
@@ -173,7 +166,7 @@ fn is_reachable(cluster: &Cluster, discovery: Discovery) -> bool {
 /// Returns whether the volume was last unmounted or detached, rather than attached or mounted. A
 /// force detach after which pods may still be running does not count, because its consequences are
 /// still to be discovered.
-fn is_tearing_down(cluster: &Cluster) -> bool {
+pub(super) fn is_tearing_down(cluster: &Cluster) -> bool {
     let moves = cluster.history.events().filter_map(|event| match event {
         Event::Attached { .. } | Event::Mounted { .. } => Some(false),
         Event::Unmounted { .. } | Event::Detached { .. } => Some(true),

@@ -1,12 +1,15 @@
 //! Checks the hints, the picture and the verdict in every reachable state.
 
 use super::*;
-use crate::figure::testing::{explore, reachable, verdict_text, view};
+use crate::figure::exploration::Explorable;
+use crate::figure::testing::{reachable, verdict_text, view};
 use crate::figure::{Action, Demo, Tool};
 use crate::prerender::render;
 use UserAction::{Attach, Detach, ForceDetach, Mount, StartPod, StopPods, UnmountAll};
 use std::hash::Hash;
 use std::rc::Rc;
+use tsunagu_lessons::truth::Check;
+use tsunagu_lessons::volumes::text::{StepHint, truth};
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 use tsunagu_tests::text::assert_statement;
@@ -50,6 +53,27 @@ fn situation(state: &Session) -> impl Hash + Eq + use<> {
     (cluster.settings, zone, nodes, cluster.is_damaged())
 }
 
+impl Explorable for Session {
+    fn clicks(&self, _: Option<&Clock>) -> Vec<Click> {
+        controls(self.scene())
+    }
+
+    fn situation(&self) -> impl Hash {
+        (
+            situation(self),
+            discoveries::is_tearing_down(self.cluster()),
+        )
+    }
+
+    fn check_verdict(&self, _: Option<&Clock>) -> Vec<Check> {
+        self.clusters().iter().flat_map(truth::check).collect()
+    }
+
+    fn check_hint(&self, hint: &Hint<Click>, after: &Session) -> Option<Check> {
+        (hint.check::<Discovery, _>(self, after)).or_else(|| hint.check::<StepHint, _>(self, after))
+    }
+}
+
 /// Returns the result of every click in every situation of a scene, and the opening state.
 fn states(scene: Scene) -> Vec<Session> {
     let (opening, controls) = (Session::opening(scene), controls(scene));
@@ -89,18 +113,24 @@ fn had_two_writing_nodes(session: &Session) -> bool {
 }
 
 #[test]
-fn the_hints_work_in_every_state() {
+fn a_small_figure_has_at_most_four_controls() {
     for scene in Scene::ALL {
         assert!(
             scene == Scene::Full || scene.controls().len() <= 4,
             "{scene:?}"
         );
-        explore(Session::opening(scene), &controls(scene), situation);
     }
 }
 
 #[test]
-fn no_hint_returns_a_setting_to_its_opening_value() {
+fn another_access_mode_leads_back_to_read_write_once() {
+    let [many, once] = [AccessMode::ReadWriteMany, AccessMode::ReadWriteOnce]
+        .map(|mode| Click::Choose(Setting::Mode(mode)));
+    assert_eq!(demo_after(&[many]).suggestion(), Some(Action::Click(once)));
+}
+
+#[test]
+fn no_hint_toward_a_reachable_discovery_returns_a_setting_to_its_opening_value() {
     for state in states(Scene::Full) {
         for goal in state
             .discoveries()
@@ -272,7 +302,7 @@ fn a_safe_move_is_reported_once_however_many_pods_have_waited() {
 #[test]
 fn the_chapters_demo_speaks_in_the_words_on_its_buttons() {
     for state in states(Scene::Full) {
-        let view = view(&state, None, Lang::Ja);
+        let view = view(&state, Lang::Ja);
         let shown = render(view.body) + &verdict_text(&view.verdicts);
         for term in [
             "アタッチ",
@@ -290,7 +320,7 @@ fn the_chapters_demo_speaks_in_the_words_on_its_buttons() {
 #[test]
 fn the_icon_the_words_and_the_picture_describe_the_last_click() {
     for state in states(Scene::Full) {
-        let view = view(&state, None, Lang::En);
+        let view = view(&state, Lang::En);
         let (picture, verdict) = (render(view.body), verdict_text(&view.verdicts));
         let (result, _) = verdict.split_once('\n').expect("two lines");
         let check = |holds: bool, what| assert!(holds, "{what}: {}\n{verdict}", state.permalink());

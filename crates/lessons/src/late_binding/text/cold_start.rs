@@ -1,5 +1,7 @@
 //! The text of the `cold-start` figure.
 
+pub mod truth;
+
 use crate::Verdict;
 use crate::late_binding::cold_start::{Comparison, MAX_USERS};
 use crate::late_binding::latency::Phase;
@@ -133,12 +135,25 @@ pub fn estimate(wait: Millis, lang: Lang) -> String {
 /// Returns the verdict that compares the two platforms for the last user who has arrived by `now`.
 #[must_use]
 pub fn verdict(comparison: &Comparison, now: Millis, lang: Lang) -> Verdict {
+    let (tone, summary, reason) = explain(comparison, now);
+    let users = comparison.users_by(now);
+    let waits = users.checked_sub(1).map(|latest| {
+        (comparison.sessions_of(latest)).map(|session| estimate(session.wait(now), lang))
+    });
+    let ([cold, warm], user) = (waits.unwrap_or_default(), users.to_string());
+    let values = [("user", &*user), ("cold", &cold), ("warm", &warm)];
+    Verdict {
+        tone,
+        summary: fill(summary.text(lang), &values),
+        reason: fill(reason.text(lang), &values),
+    }
+}
+
+/// Chooses the summary and the reason of a [`verdict`].
+fn explain(comparison: &Comparison, now: Millis) -> (Tone, Summary, Reason) {
     let users = comparison.users_by(now);
     let Some(latest) = users.checked_sub(1) else {
-        return Verdict {
-            reason: Reason::NoUser.text(lang).into(),
-            ..Verdict::new(Tone::Plain, Summary::NoUser.text(lang))
-        };
+        return (Tone::Plain, Summary::NoUser, Reason::NoUser);
     };
     let [cold, warm] = comparison.sessions_of(latest);
     let summary = if now >= cold.served.max(warm.served) {
@@ -161,12 +176,5 @@ pub fn verdict(comparison: &Comparison, now: Millis, lang: Lang) -> Verdict {
         Delay::Refill => Reason::Replacement,
         Delay::ColdStart => Reason::EmptyPool,
     };
-    let [cold, warm] = [cold, warm].map(|session| estimate(session.wait(now), lang));
-    let user = users.to_string();
-    let values = [("user", &*user), ("cold", &cold), ("warm", &warm)];
-    Verdict {
-        tone,
-        summary: fill(summary.text(lang), &values),
-        reason: fill(reason.text(lang), &values),
-    }
+    (tone, summary, reason)
 }

@@ -1,5 +1,7 @@
 //! The text of the `unmount` and `host-mount` figures.
 
+pub mod truth;
+
 use crate::Verdict;
 use crate::late_binding::host_mount::{HostMount, Status, Step};
 use crate::late_binding::text::sandbox;
@@ -57,7 +59,7 @@ texts! {
             "Ask the node daemon to “Mount NFS”.";
         Signal:
             "「.ready を書く」のが、エージェントへの合図になる。",
-            "“Write .ready” to start the agent.";
+            "“Write .ready” to signal the agent.";
         NoPropagation:
             "「HostToContainer」をオフにしたら、何が届かなくなるだろう。",
             "What does the pod see if “HostToContainer” is off?";
@@ -127,8 +129,8 @@ texts! {
             "The kubelet cleaned up the emptyDir, and everything mounted in it.";
         MountOnce: "1 つの Pod にマウントするのは 1 回だけだ。", "Each pod gets only one mount.";
         MountFirst:
-            "いま合図すると、エージェントがボリュームなしで動き出してしまう。",
-            "Mount first, or the agent would start without its volume.";
+            "エージェントがボリュームなしで動き出さないよう、合図はマウントの後にする。",
+            "The signal comes after the mount, so that the agent does not start without its volume.";
     }
 }
 
@@ -165,20 +167,31 @@ pub fn files(count: u32, lang: Lang) -> String {
 /// Returns the verdict on a state.
 #[must_use]
 pub fn verdict(state: &HostMount, lang: Lang) -> Verdict {
+    let (tone, summary, reason) = match explain(state) {
+        Ok(sentences) => sentences,
+        Err(rejection) => return rejected(&state.world, rejection, lang),
+    };
+    Verdict {
+        tone,
+        summary: summary.text(lang).into(),
+        reason: reason.text(lang).into(),
+    }
+}
+
+/// Chooses the summary and the reason of a [`verdict`], or returns the rejection to report instead.
+fn explain(state: &HostMount) -> Result<(Tone, Summary, Reason), &Rejection> {
     let (world, status) = (&state.world, state.status());
     // Once the files are gone, no refusal matters as much.
-    if let Some(rejection) = state
-        .rejection
-        .as_ref()
-        .filter(|_| status != Status::FilesWiped)
+    if let Some(rejection) = &state.rejection
+        && status != Status::FilesWiped
     {
-        return rejected(world, rejection, lang);
+        return Err(rejection);
     }
     let why_not_visible = match world.mount_view(world.pod(POD)) {
         MountView::Internal => Reason::NotShared,
         _ => Reason::NoPropagation,
     };
-    let (tone, summary, reason) = match status {
+    Ok(match status {
         Status::Claimed => (Tone::Plain, Summary::Claimed, Reason::Claimed),
         Status::Mounted => (Tone::Success, Summary::Mounted, Reason::Mounted),
         Status::MountNotVisible => (Tone::Danger, Summary::MountNotVisible, why_not_visible),
@@ -190,23 +203,25 @@ pub fn verdict(state: &HostMount, lang: Lang) -> Verdict {
         Status::Unmounted => (Tone::Plain, Summary::Unmounted, Reason::Unmounted),
         Status::FilesKept => (Tone::Success, Summary::FilesKept, Reason::FilesKept),
         Status::FilesWiped => (Tone::Danger, Summary::FilesWiped, Reason::FilesWiped),
-    };
-    Verdict {
-        tone,
-        summary: summary.text(lang).into(),
-        reason: reason.text(lang).into(),
-    }
+    })
 }
 
 fn rejected(world: &World, rejection: &Rejection, lang: Lang) -> Verdict {
-    let reason = match rejection.rule {
-        Rule::SignalBeforeMount => Reason::MountFirst.text(lang),
-        Rule::AlreadyMounted => Reason::MountOnce.text(lang),
-        rule => sandbox::rule(rule, lang),
-    };
+    let rationale = sandbox::rule(rejection.rule, lang);
     Verdict {
         tone: Tone::Danger,
         summary: sandbox::rejection(world, rejection, lang),
-        reason: reason.into(),
+        reason: why_rejected(rejection)
+            .map_or(rationale, |it| it.text(lang))
+            .into(),
+    }
+}
+
+/// Returns the figure's own reason for a rejection, if it has one.
+const fn why_rejected(rejection: &Rejection) -> Option<Reason> {
+    match rejection.rule {
+        Rule::SignalBeforeMount => Some(Reason::MountFirst),
+        Rule::AlreadyMounted => Some(Reason::MountOnce),
+        _ => None,
     }
 }

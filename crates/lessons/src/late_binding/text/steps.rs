@@ -1,5 +1,7 @@
 //! The text of the `late-binding` figure.
 
+pub mod truth;
+
 use crate::Verdict;
 use crate::late_binding::steps::{Frame, GuideRun, Omission, Outcome, Stage};
 use alloc::string::{String, ToString};
@@ -124,8 +126,12 @@ pub fn stage(stage: Stage, lang: Lang) -> &'static str {
 /// the stage's last significant event.
 #[must_use]
 pub fn narration(run: &GuideRun, frame: &Frame, lang: Lang) -> String {
+    render(narrate(run, frame).text(lang), run)
+}
+
+fn narrate(run: &GuideRun, frame: &Frame) -> Narration {
     let is_wipe = |event: &Event| matches!(event, Event::VolumeWiped { .. });
-    let narrate = |event: &Event| match event {
+    let of_event = |event: &Event| match event {
         Event::ClaimCreated { .. } => Some(Narration::Claimed),
         Event::WroteToVolume { .. } => Some(Narration::Wrote),
         Event::ClaimTerminating { .. } => Some(Narration::ClaimHeld),
@@ -144,7 +150,7 @@ pub fn narration(run: &GuideRun, frame: &Frame, lang: Lang) -> String {
         Event::PodDeleted { pod: POD } => Some(Narration::PodDeleted),
         _ => None,
     };
-    let narration = match frame.stage {
+    match frame.stage {
         _ if frame.events.iter().any(is_wipe) => Narration::Wiped,
         Stage::Resume => Narration::Resumed,
         stage if !run.performs(stage) => Narration::Skipped,
@@ -152,21 +158,29 @@ pub fn narration(run: &GuideRun, frame: &Frame, lang: Lang) -> String {
             .events
             .iter()
             .rev()
-            .find_map(narrate)
+            .find_map(of_event)
             .unwrap_or(Narration::NoEffect),
-    };
-    render(narration.text(lang), run)
+    }
 }
 
 /// Returns the outcome of a run, and its reason.
 #[must_use]
 pub fn verdict(run: &GuideRun, lang: Lang) -> Verdict {
-    let outcome = run.outcome();
-    let summary = match outcome {
-        Outcome::FilesKept => Summary::Kept,
-        Outcome::FilesWiped => Summary::Wiped,
-        Outcome::ConcurrentWriters => Summary::TwoWriters,
-        Outcome::NeverTerminates => Summary::NeverTerminates,
+    let (tone, summary, reason) = explain(run);
+    Verdict {
+        tone,
+        summary: render(summary.text(lang), run),
+        reason: render(reason.text(lang), run),
+    }
+}
+
+/// Chooses the summary and the reason of a [`verdict`].
+fn explain(run: &GuideRun) -> (Tone, Summary, Reason) {
+    let (tone, summary) = match run.outcome() {
+        Outcome::FilesKept => (Tone::Success, Summary::Kept),
+        Outcome::FilesWiped => (Tone::Danger, Summary::Wiped),
+        Outcome::ConcurrentWriters => (Tone::Danger, Summary::TwoWriters),
+        Outcome::NeverTerminates => (Tone::Danger, Summary::NeverTerminates),
     };
     let reason = match run.omission {
         None => Reason::NoOmission,
@@ -175,15 +189,7 @@ pub fn verdict(run: &GuideRun, lang: Lang) -> Verdict {
         Some(Omission::Unmount) => Reason::Unmount,
         Some(Omission::Release) => Reason::Release,
     };
-    Verdict {
-        tone: if outcome == Outcome::FilesKept {
-            Tone::Success
-        } else {
-            Tone::Danger
-        },
-        summary: render(summary.text(lang), run),
-        reason: render(reason.text(lang), run),
-    }
+    (tone, summary, reason)
 }
 
 /// Fills a template with the names of the pods and the volume, and with the number of files on the

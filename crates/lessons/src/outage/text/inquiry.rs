@@ -1,5 +1,7 @@
 //! Messages for the `outage` figure.
 
+pub mod truth;
+
 use crate::Verdict;
 use crate::outage::inquiry::{Click, Shop};
 use crate::outage::shop::Part;
@@ -113,7 +115,17 @@ pub fn part(part: Part, lang: Lang) -> (&'static str, &'static str) {
 /// Returns the verdict on the reader's latest click, or the opening text if there is none.
 #[must_use]
 pub fn verdict(last: Option<Click>, lang: Lang) -> Verdict {
-    let (tone, summary, reason) = match last {
+    let (tone, summary, reason) = explain(last);
+    Verdict {
+        tone,
+        summary: summary.text(lang).into(),
+        reason: reason.map_or("", |reason| reason.text(lang)).into(),
+    }
+}
+
+/// Chooses the summary and the reason of a [`verdict`].
+const fn explain(last: Option<Click>) -> (Tone, Summary, Option<Reason>) {
+    match last {
         None => (Tone::Plain, Summary::Opening, None),
         Some(Click::Order(Shop::First)) => (Tone::Danger, Summary::FirstShop, None),
         // etcd is not on the path, so no click inspects it.
@@ -132,10 +144,5 @@ pub fn verdict(last: Option<Click>, lang: Lang) -> Verdict {
         Some(Click::Inspect(Part::Storage)) => {
             (Tone::Success, Summary::Storage, Some(Reason::Storage))
         }
-    };
-    Verdict {
-        tone,
-        summary: summary.text(lang).into(),
-        reason: reason.map_or("", |reason| reason.text(lang)).into(),
     }
 }

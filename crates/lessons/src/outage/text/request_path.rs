@@ -1,8 +1,9 @@
 //! Messages for the `request-path` figure.
 
+pub mod truth;
+
 use crate::Verdict;
-use crate::outage::shop::{Part, PodState, Status};
-use alloc::string::String;
+use crate::outage::shop::{Part, PodState, ShopPod, Status};
 use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone, texts};
 
@@ -12,8 +13,8 @@ texts! {
     pub enum Label {
         Title: "どこを止めると、店は閉まる？", "What does it take to close the shop?";
         Takeaway:
-            "店はクォーラムがなくても動く。ただし、壊れても直らない。",
-            "The shop runs without quorum, but then nothing repairs it.";
+            "店はクォーラムがなくても動く。ただし、失った Pod は作り直されない。",
+            "The shop runs without quorum, but then a lost pod is not replaced.";
         Orders: "店への注文", "Orders";
         Succeeded: "成功", "ok";
         Failed: "失敗", "failed";
@@ -136,15 +137,23 @@ pub fn part(part: Part, lang: Lang) -> &'static str {
     }
 }
 
-/// Returns the hint for a discovery, which suggests clicking the part `next`.
-#[must_use]
-pub fn hint(discovery: Discovery, next: Part, lang: Lang) -> String {
-    fill(discovery.text(lang), &[("part", part(next, lang))])
-}
-
 /// Returns the verdict, which says whether orders and `kubectl apply` succeed, and why.
 #[must_use]
 pub fn verdict(status: &Status, lang: Lang) -> Verdict {
+    let (tone, summary, reason, remark) = explain(status);
+    let (node, pod) = status
+        .pod()
+        .map_or(("", ""), |(node, pod)| (node.as_str(), pod.name.as_str()));
+    let reason = fill(reason.text(lang), &[("node", node), ("pod", pod)]);
+    Verdict {
+        tone,
+        summary: summary.text(lang).into(),
+        reason: reason + remark.map_or("", |remark| remark.text(lang)),
+    }
+}
+
+/// Chooses the sentences of a [`verdict`].
+fn explain(status: &Status) -> (Tone, Summary, Reason, Option<Remark>) {
     let (tone, summary) = match (status.is_served(), status.has_api()) {
         (true, true) => (Tone::Success, Summary::BothWork),
         (true, false) => (Tone::Plain, Summary::OnlyOrders),
@@ -159,19 +168,15 @@ pub fn verdict(status: &Status, lang: Lang) -> Verdict {
         Some(Part::Storage) => Reason::StorageDown,
         Some(node) => why_no_pod_answers(status, node),
     };
-    let (node, pod) = status
-        .pod()
-        .map_or(("", ""), |(node, pod)| (node.as_str(), pod.name.as_str()));
-    let mut reason = fill(reason.text(lang), &[("node", node), ("pod", pod)]);
     let is_cut_off = matches!(status.obstacle(), Some(Part::LoadBalancer | Part::Vpn));
-    if is_cut_off && status.has_running_pod() && !status.is_pod_ready {
-        reason += Remark::NotReady.text(lang);
-    }
-    Verdict {
+    let is_unreported = |pod: &ShopPod| pod.state == PodState::NotReady && !pod.is_node_ready;
+    let is_not_ready = is_cut_off && status.pod().is_some_and(|(_, pod)| is_unreported(pod));
+    (
         tone,
-        summary: summary.text(lang).into(),
+        summary,
         reason,
-    }
+        is_not_ready.then_some(Remark::NotReady),
+    )
 }
 
 fn why_open(status: &Status) -> Reason {

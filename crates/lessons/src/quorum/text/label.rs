@@ -41,8 +41,8 @@ texts! {
             "「site-a」が停電しても、書き込みは続くだろうか。",
             "Do writes continue if “site-a” loses power?";
         ThreeSites:
-            "この配置でも、「site-a」を止めてみよう。",
-            "Fail “site-a” in this placement too.";
+            "この配置なら、「site-a」の停電に耐えられるだろうか。",
+            "Does this placement survive the loss of “site-a”?";
         Disconnected:
             "メンバーには触れず、「isp」だけを止めてみよう。",
             "Leave the members alone, and fail only “isp”.";
@@ -54,6 +54,9 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum HintText {
         ThreeSites:
+            "「3 拠点」では、メンバーを 1 台ずつ別の拠点に置く。",
+            "“three sites” puts each member in a site of its own.";
+        Replay:
             "「3 拠点」に切り替えると、同じ障害で比べられる。",
             "Replay this failure in “three sites”.";
         SharedIsp:

@@ -1,5 +1,7 @@
 //! The texts of the `majority` figure.
 
+pub mod truth;
+
 use super::TemplateArgs;
 use crate::Verdict;
 use tsunagu_i18n::{Lang, texts};
@@ -45,10 +47,8 @@ texts! {
 #[must_use]
 pub fn verdict(world: &World, lang: Lang) -> Verdict {
     let verdict = super::verdict(world, lang);
-    let reason = match world.leader() {
-        _ if world.failed().is_empty() => return verdict,
-        Some(_) => Reason::OneAtATime,
-        None => Reason::Shared,
+    let Some(reason) = reason(world) else {
+        return verdict;
     };
     let args = TemplateArgs {
         domains: world.failed(),
@@ -59,4 +59,12 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
         reason: args.fill(reason.text(lang), world, lang),
         ..verdict
     }
+}
+
+/// Returns the reason that replaces the usual one after a failure.
+fn reason(world: &World) -> Option<Reason> {
+    let reason = world
+        .leader()
+        .map_or(Reason::Shared, |_| Reason::OneAtATime);
+    (!world.failed().is_empty()).then_some(reason)
 }

@@ -81,6 +81,9 @@ texts! {
         ToleratesMany: "どの {count} 台が止まってもよい。", "Any {count} members can fail.";
         Margin: "あと {count} 台まで失える。", "You can lose {count} more.";
         NoMargin: "ただし、あと 1 台でも失えば止まる。", "Lose one more, and writes stop.";
+        DependsOnLeader:
+            "ただし、ほかのメンバー同士は通信できないので、{leader} を失うと止まる。",
+            "The others cannot reach each other, so losing {leader} would stop writes.";
         StaleReads:
             "{members} では、通常の読み取りも失敗する。",
             "Ordinary reads fail on {members} too.";

@@ -1,5 +1,7 @@
 //! The texts of the `partition` figure.
 
+pub mod truth;
+
 use super::{TemplateArgs, format_seconds};
 use crate::Verdict;
 use crate::quorum::partition::{Click, Commit, Failover, Outcome, Partition, Side, Stage};
@@ -51,7 +53,7 @@ texts! {
             "「m3」を押すと、リーダーが VPN の向こうに移る。",
             "A click on “m3” moves the leader across the VPN.";
         Cut: "「vpn」を切って、2 つの拠点を分断してみよう。", "Cut the “vpn” to split the sites.";
-        Next: "「次へ」で、時間を進められる。", "“Next” moves the clock on.";
+        Repair: "「vpn」が戻ったら、m3 はどうするだろう。", "What does m3 do when the “vpn” is back?";
     }
 }
 
@@ -156,25 +158,41 @@ pub struct Step {
 pub fn verdict(partition: &Partition, lang: Lang) -> Verdict {
     let world = &partition.world;
     let mut args = template_args(partition);
+    match &partition.outcome {
+        Outcome::Committed(commit) => args.count = commit.latency().0 as u32,
+        Outcome::Rejected(_, Rejection::LeaderUnreachable { member, .. }) => {
+            args.member = Some(*member);
+        }
+        _ => {}
+    }
+    match explain(partition) {
+        Ok((tone, summary, reason)) => Verdict {
+            tone,
+            summary: args.fill(summary.text(lang), world, lang),
+            reason: args.fill(reason.text(lang), world, lang),
+        },
+        Err(rejection) => super::rejected(world, rejection, lang),
+    }
+}
+
+/// Chooses the summary and the reason of a [`verdict`], or returns a rejection that only a link can
+/// lead to.
+fn explain(partition: &Partition) -> Result<(Tone, Message, Message), &Rejection> {
     let second_vote = match Side::of(partition.leader()) {
         Side::Majority => Message::NearbyVote,
         Side::Minority => Message::RemoteVote,
     };
-    let (tone, summary, reason) = match &partition.outcome {
+    Ok(match &partition.outcome {
         Outcome::Initial | Outcome::LeaderMoved => (Tone::Plain, Message::Leads, second_vote),
-        Outcome::Committed(commit) => {
-            args.count = commit.latency().0 as u32;
-            (Tone::Success, Message::Committed, latency_reason(*commit))
-        }
-        Outcome::Rejected(click, Rejection::LeaderUnreachable { member, .. }) => {
-            args.member = Some(*member);
+        Outcome::Committed(commit) => (Tone::Success, Message::Committed, latency_reason(*commit)),
+        Outcome::Rejected(click, Rejection::LeaderUnreachable { .. }) => {
             let summary = match click {
                 Click::Write(_) => Message::WriteFails,
                 _ => Message::CannotLead,
             };
             (Tone::Plain, summary, Message::NoSecondCluster)
         }
-        Outcome::Rejected(_, rejection) => return super::rejected(world, rejection, lang),
+        Outcome::Rejected(_, rejection) => return Err(rejection),
         Outcome::Stalled(Click::MoveLeader(_)) => {
             (Tone::Plain, Message::NoTransfer, Message::NoCommitYet)
         }
@@ -192,12 +210,7 @@ pub fn verdict(partition: &Partition, lang: Lang) -> Verdict {
             (Tone::Plain, Message::SteppedDown, Message::NoMajorityHeard)
         }
         Outcome::Repaired => (Tone::Success, Message::Rejoined, Message::CaughtUp),
-    };
-    Verdict {
-        tone,
-        summary: args.fill(summary.text(lang), world, lang),
-        reason: args.fill(reason.text(lang), world, lang),
-    }
+    })
 }
 
 /// Describes the two round trips of a write, and their sum.

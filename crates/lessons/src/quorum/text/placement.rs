@@ -1,5 +1,7 @@
 //! The texts of the `placement` figure.
 
+pub mod truth;
+
 use super::TemplateArgs;
 use crate::Verdict;
 use crate::quorum::placement::{Finding, FourthMember, Layout};
@@ -46,7 +48,7 @@ texts! {
     /// The hint for a click on the way to a [`Discovery`].
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum HintText {
-        Select: "動かすのは「m2」だけでよい。", "Only “m2” needs to move.";
+        Select: "動かすメンバーとして、「m2」を選ぶ。", "Select “m2” as the member to move.";
         Reset:
             "実は 3 台のままで解ける。「リセット」して考えてみよう。",
             "Three members are enough. “Reset”, and see how.";
@@ -54,7 +56,7 @@ texts! {
 }
 
 texts! {
-    /// The sentences of the verdict, and the labels with placeholders.
+    /// The sentences of the verdict.
     enum Message {
         NoSinglePoint: "どの 1 か所が止まっても書き込める。", "No single failure stops writes.";
         VotesLeft:
@@ -75,6 +77,12 @@ texts! {
         FourVoters:
             "m4 で 1 票増えたが、必要な票も増えた。",
             "m4 adds a vote, but it also raises the quorum.";
+    }
+}
+
+texts! {
+    /// A label with placeholders.
+    enum Phrase {
         VotesWithout: "{site} 停止時", "Without {site}";
         Move: "{member} を {host} に移す", "Move {member} to {host}";
     }
@@ -97,22 +105,29 @@ pub fn verdict(layout: Layout, lang: Lang) -> Verdict {
         args.fill(message.text(lang), &world, lang)
     };
 
+    let (tone, [summary, reason]) = explain(layout);
+    Verdict {
+        tone,
+        summary: render(summary),
+        reason: render(reason),
+    }
+}
+
+/// Chooses the summary and the reason of a [`verdict`].
+fn explain(layout: Layout) -> (Tone, [Message; 2]) {
     let summary = match layout.finding() {
         Finding::SharedHost(_) => Message::SharedHost,
         Finding::MajoritySite(_) => Message::MajoritySite,
         Finding::Learner => Message::Learner,
         Finding::FourVoters => Message::FourVoters,
-        Finding::NoSinglePoint => Message::NoSinglePoint,
+        Finding::NoSinglePoint => {
+            return (
+                Tone::Success,
+                [Message::NoSinglePoint, Message::EnoughVotesLeft],
+            );
+        }
     };
-    let (tone, votes_left) = match summary {
-        Message::NoSinglePoint => (Tone::Success, Message::EnoughVotesLeft),
-        _ => (Tone::Danger, Message::VotesLeft),
-    };
-    Verdict {
-        tone,
-        summary: render(summary),
-        reason: render(votes_left),
-    }
+    (Tone::Danger, [summary, Message::VotesLeft])
 }
 
 /// Returns the label for the fourth member's role.
@@ -129,14 +144,14 @@ pub fn fourth(fourth: FourthMember, lang: Lang) -> &'static str {
 /// Returns the label of the bar that shows the votes left after a site fails.
 #[must_use]
 pub fn votes_label(site: &str, lang: Lang) -> String {
-    fill(Message::VotesWithout.text(lang), &[("site", site)])
+    fill(Phrase::VotesWithout.text(lang), &[("site", site)])
 }
 
 /// Returns the accessible name of the button that moves a member to a host.
 #[must_use]
 pub fn move_label(member: &str, host: &str, lang: Lang) -> String {
     fill(
-        Message::Move.text(lang),
+        Phrase::Move.text(lang),
         &[("member", member), ("host", host)],
     )
 }

@@ -7,130 +7,145 @@ use crate::quorum::Preset;
 use alloc::string::{String, ToString};
 use tsunagu_i18n::template::{Punctuation, fill};
 use tsunagu_i18n::{Lang, Tone};
-use tsunagu_model::quorum::{
-    DomainId, Domains, Members, Rejection, VoteCount, World, fault_tolerance,
-};
+use tsunagu_model::quorum::{DomainId, Domains, Rejection, VoteCount, World};
 
 /// Reports whether and where writes are accepted, and why.
 #[must_use]
 pub fn verdict(world: &World, lang: Lang) -> Verdict {
-    let votes = world.votes();
-    let voters = world.placement().voters();
-    let render_with_count = |status: StatusText, members: Members, count: usize| {
-        let args = TemplateArgs {
-            domains: world.failed(),
-            members,
-            count: count as u32,
-            total: votes.total,
-            needed: votes.needed,
-            ..TemplateArgs::default()
-        };
-        args.fill(status.text(lang), world, lang)
-    };
-    let render =
-        |status: StatusText, members: Members| render_with_count(status, members, members.len());
-
-    let connected = votes.connected.len();
-    if world.leader().is_some() {
-        let (margin, spare) = failure_margin(votes);
-        let margin = render_with_count(margin, Members::EMPTY, spare);
-        let (summary, reason) = if !votes.isolated.is_empty() {
-            (
-                render(StatusText::SomeWritable, votes.connected),
-                render(StatusText::StaleReads, votes.isolated),
-            )
-        } else if connected == votes.total {
-            (
-                render_with_count(StatusText::Healthy, voters, connected),
-                margin,
-            )
-        } else {
-            (
-                render_with_count(StatusText::WritesContinue, voters, connected),
-                margin,
-            )
-        };
-        return Verdict {
-            tone: Tone::Success,
-            summary,
-            reason,
-        };
-    }
-
-    let running = votes.connected.union(votes.isolated);
-    let (summary, reason) = if running.is_empty() {
-        (StatusText::AllDown, StatusText::SharedDependency)
-    } else if connected >= votes.needed {
-        (StatusText::StaleLogs, StatusText::StaleReads)
-    } else if running.len() >= votes.needed {
-        (StatusText::Partitioned, StatusText::ConnectivityCounts)
-    } else {
-        (StatusText::WritesStop, StatusText::StaleReads)
-    };
+    let (tone, [summary, reason]) = explain(world);
+    let render = |status: StatusText| arguments(status, world).fill(status.text(lang), world, lang);
     Verdict {
-        tone: Tone::Danger,
-        summary: render(summary, running),
-        reason: render(reason, running),
+        tone,
+        summary: render(summary),
+        reason: render(reason),
     }
 }
 
-/// Returns the message that reports how many more voting members can fail, and that number. The
-/// cluster must have a leader.
-fn failure_margin(votes: VoteCount) -> (StatusText, usize) {
-    let unavailable = votes.total - votes.connected.len();
-    let spare = fault_tolerance(votes.total) - unavailable;
-    let message = match (unavailable, spare) {
-        (0, 0) => StatusText::ToleratesNone,
-        (0, 1) => StatusText::ToleratesOne,
-        (0, _) => StatusText::ToleratesMany,
-        (_, 0) => StatusText::NoMargin,
-        _ => StatusText::Margin,
+/// Chooses the summary and the reason of a [`verdict`].
+pub(super) fn explain(world: &World) -> (Tone, [StatusText; 2]) {
+    let votes = world.votes();
+    let (connected, running) = (votes.connected.len(), world.voters_up().len());
+    if world.leader().is_some() {
+        let sentences = if !votes.isolated.is_empty() {
+            [StatusText::SomeWritable, StatusText::StaleReads]
+        } else if connected == votes.total {
+            [StatusText::Healthy, failure_margin(world)]
+        } else {
+            [StatusText::WritesContinue, failure_margin(world)]
+        };
+        return (Tone::Success, sentences);
+    }
+    let sentences = if running == 0 {
+        [StatusText::AllDown, StatusText::SharedDependency]
+    } else if connected >= votes.needed {
+        [StatusText::StaleLogs, StatusText::StaleReads]
+    } else if running >= votes.needed {
+        [StatusText::Partitioned, StatusText::ConnectivityCounts]
+    } else {
+        [StatusText::WritesStop, StatusText::StaleReads]
     };
-    (message, spare)
+    (Tone::Danger, sentences)
+}
+
+/// Returns the message that reports how many more voting members can fail. All that are running
+/// must reach the leader.
+fn failure_margin(world: &World) -> StatusText {
+    let votes = world.votes();
+    let reach = world.reachability();
+    let followers = (votes.connected).difference(world.leader().into_iter().collect());
+    let has_successor = (followers.iter())
+        .any(|id| reach.reachable_from(id).intersection(followers).len() >= votes.needed);
+    match (votes.connected.len() == votes.total, spare_votes(votes)) {
+        (true, 0) => StatusText::ToleratesNone,
+        (false, 0) => StatusText::NoMargin,
+        _ if !has_successor => StatusText::DependsOnLeader,
+        (true, 1) => StatusText::ToleratesOne,
+        (true, _) => StatusText::ToleratesMany,
+        (false, _) => StatusText::Margin,
+    }
+}
+
+fn spare_votes(votes: VoteCount) -> usize {
+    votes.connected.len().saturating_sub(votes.needed)
+}
+
+/// Returns the members and the numbers that a sentence of a [`verdict`] names.
+pub(super) fn arguments(status: StatusText, world: &World) -> TemplateArgs<'static> {
+    let votes = world.votes();
+    let members = match (status, world.leader()) {
+        (StatusText::SomeWritable, _) => votes.connected,
+        (StatusText::StaleReads, Some(_)) => votes.isolated,
+        _ => world.voters_up(),
+    };
+    let count = match status {
+        StatusText::ToleratesMany | StatusText::Margin => spare_votes(votes),
+        _ => members.len(),
+    };
+    TemplateArgs {
+        domains: world.failed(),
+        members,
+        leader: world.leader(),
+        count: count as u32,
+        total: votes.total,
+        needed: votes.needed,
+        ..TemplateArgs::default()
+    }
 }
 
 /// Like [`verdict`], for when the reader has switched placements. `before` is the previous
 /// placement and its cluster, and `now` is the new cluster, to which the same failures have been
 /// applied.
 ///
-/// The verdict's reason says that the failures were replayed. If the new placement lacks a domain
-/// that had failed, it names that domain. Otherwise, it compares the two placements if only one of
-/// them accepts writes.
+/// The verdict's reason says that the failures were replayed, and how the placements [`compare`].
 #[must_use]
 pub fn verdict_after_change(before: (Preset, &World), now: &World, lang: Lang) -> Verdict {
     let (preset, before) = before;
     let verdict = verdict(now, lang);
-    let args = TemplateArgs {
-        domains: now.failed(),
-        name: placement_name(preset, lang),
-        needed_before: before.votes().needed,
-        needed: now.votes().needed,
-        ..TemplateArgs::default()
+    let render = |text: ComparisonText| {
+        let (world, domains) = match text {
+            ComparisonText::Dropped => (before, failed_only_in(before, now)),
+            _ => (now, now.failed()),
+        };
+        let args = TemplateArgs {
+            domains,
+            name: placement_name(preset, lang),
+            needed_before: before.votes().needed,
+            needed: now.votes().needed,
+            ..TemplateArgs::default()
+        };
+        args.fill(text.text(lang), world, lang)
     };
-    let render = |text: ComparisonText| args.fill(text.text(lang), now, lang);
-    let is_dropped = |&id: &DomainId| {
-        let domain = before.placement().domain(id);
-        domain.is_some_and(|domain| now.placement().domain_named(&domain.name).is_none())
-    };
-    let dropped = TemplateArgs {
-        domains: before.failed().iter().filter(is_dropped).collect(),
-        ..TemplateArgs::default()
-    };
-    let comparison = match (before.leader(), now.leader()) {
-        _ if !dropped.domains.is_empty() => {
-            dropped.fill(ComparisonText::Dropped.text(lang), before, lang)
-        }
-        (None, Some(_)) => render(ComparisonText::PreviouslyStopped),
-        (Some(_), None) if args.needed > args.needed_before => render(ComparisonText::MoreNeeded),
-        (Some(_), None) => render(ComparisonText::PreviouslyContinued),
-        _ => verdict.reason,
-    };
+    let comparison = compare(before, now).map_or(verdict.reason, render);
     let reason = if now.failed().is_empty() {
         comparison
     } else {
         [render(ComparisonText::Replayed), comparison].join(Punctuation::Space.text(lang))
     };
     Verdict { reason, ..verdict }
+}
+
+/// Names the failed domains that the new placement lacks, if any. Otherwise, compares the two
+/// placements if they have the same failures, and only one of them accepts writes.
+pub(super) fn compare(before: &World, now: &World) -> Option<ComparisonText> {
+    let is_quorum_larger = now.votes().needed > before.votes().needed;
+    Some(match (before.leader(), now.leader()) {
+        _ if !failed_only_in(before, now).is_empty() => ComparisonText::Dropped,
+        // A failure has come back that the previous placement lacked.
+        _ if before.failed().len() != now.failed().len() => return None,
+        (None, Some(_)) => ComparisonText::PreviouslyStopped,
+        (Some(_), None) if is_quorum_larger => ComparisonText::MoreNeeded,
+        (Some(_), None) => ComparisonText::PreviouslyContinued,
+        _ => return None,
+    })
+}
+
+/// Returns the failed domains of `world` that the placement of `other` lacks.
+fn failed_only_in(world: &World, other: &World) -> Domains {
+    let is_missing = |&id: &DomainId| {
+        let domain = world.placement().domain(id);
+        domain.is_some_and(|domain| other.placement().domain_named(&domain.name).is_none())
+    };
+    world.failed().iter().filter(is_missing).collect()
 }
 
 /// Reports a rejected command, with the rationale for its rule.

@@ -81,9 +81,6 @@ texts! {
         Binding:
             "「{control}」を選ぶと、作る時機が変わる。",
             "“{control}” changes when the volume is made.";
-        Restore:
-            "「{control}」に戻せば、残りも試せる。",
-            "There is more to see with “{control}”.";
         ResetToForce:
             "「リセット」して、今度はアンマウントを待たずに移してみよう。",
             "“Reset”, and move it without the unmount this time.";

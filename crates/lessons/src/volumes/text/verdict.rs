@@ -10,10 +10,10 @@ use tsunagu_i18n::{Lang, Tone};
 use tsunagu_model::volume::{AccessMode, Event, Rejection, Rule, Volume, VolumeBindingMode};
 
 /// The messages of a verdict, before a language is chosen and their placeholders are filled.
-struct Explanation {
+pub(super) struct Explanation {
     tone: Tone,
-    result: Message,
-    reason: Option<Message>,
+    pub(super) result: Message,
+    pub(super) reason: Option<Message>,
 }
 
 impl Explanation {
@@ -42,8 +42,18 @@ impl Explanation {
 /// verdict describes the initial state.
 #[must_use]
 pub fn verdict(cluster: &Cluster, lang: Lang) -> Verdict {
-    let rejection = cluster.rejection();
-    let explanation = match (cluster.last_change, rejection) {
+    let explanation = explain(cluster);
+    let node = cluster.rejected_node();
+    let sentence = |message| render(message, cluster, node, lang);
+    Verdict {
+        tone: explanation.tone,
+        summary: sentence(explanation.result),
+        reason: explanation.reason.map(sentence).unwrap_or_default(),
+    }
+}
+
+pub(super) fn explain(cluster: &Cluster) -> Explanation {
+    match (cluster.last_change, cluster.rejection()) {
         _ if cluster.scene == Scene::Zones => explain_binding_mode(cluster),
         (Some(Change::Setting(setting)), _) => {
             Explanation::plain(meaning_of_setting(cluster, setting), Message::NewClaim)
@@ -57,13 +67,6 @@ pub fn verdict(cluster: &Cluster, lang: Lang) -> Verdict {
             Explanation::plain(Message::StoppedWhileWaiting, explain_state(cluster).result)
         }
         _ => explain_state(cluster),
-    };
-    let node = rejection.and_then(|rejection| cluster.node_concerned(rejection));
-    let sentence = |message| render(message, cluster, node, lang);
-    Verdict {
-        tone: explanation.tone,
-        summary: sentence(explanation.result),
-        reason: explanation.reason.map(sentence).unwrap_or_default(),
     }
 }
 
@@ -184,7 +187,7 @@ fn explain_attached(cluster: &Cluster, volume: &Volume) -> Explanation {
     if cluster.has_just_emitted(|event| matches!(event, Event::Unmounted { .. })) {
         return Explanation::plain(Message::StillAttached, Message::DetachIsSeparate);
     }
-    let reason = if volume.attachments.len() > 1 {
+    let reason = if volume.attachments.len() > 1 || !volume.unconfirmed.is_empty() {
         meaning_of_mode(volume.mode)
     } else if volume.mode == AccessMode::ReadWriteMany {
         Message::ShareSkipsAttach

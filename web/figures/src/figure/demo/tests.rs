@@ -34,7 +34,7 @@ fn a_link_has_the_result_during_playback_and_the_moment_during_a_pause() {
         (&opened.clock, opened.link()),
         (&paused.clock, paused.link())
     );
-    assert!(opened.is_paused() && opened.suggestion().is_none());
+    assert_eq!(opened.suggestion(), Some(Action::Playback(Playback::Play)));
     assert!(opened.motion().0.is_empty());
 
     let finished = play(play(paused, Playback::Play), Playback::Advance(1_000_000));
@@ -68,7 +68,7 @@ fn a_click_that_would_not_fit_into_a_link_is_refused() {
         demo = demo.reduce(click);
         assert_eq!(open(session(0), &demo.link()).code, demo.code);
     }
-    let (action, text) = demo.hint(Lang::En).expect("a hint");
+    let Hint { action, text, .. } = demo.hint(Lang::En).expect("a hint");
     assert!(text.contains("limit of steps"), "{text}");
     assert_eq!(demo.reduce(action).code, session(0).permalink());
 }
