@@ -227,10 +227,13 @@ export const layoutProblems = root => {
   );
   if (new Set(pods).size < pods.length) problems.add('two pods have the same name');
 
-  // A figure shows a hint about what to click next, or its conclusion (takeaway), or neither.
+  // A figure shows a hint about what to click next, or its conclusion (takeaway). It has neither
+  // only while it plays.
   const hints = root.querySelectorAll('[data-role="hint"]').length;
   const takeaways = root.querySelectorAll('[data-role="takeaway"]').length;
   if (hints + takeaways > 1) problems.add('a hint and the takeaway appear together');
+  if (hints + takeaways === 0 && root.dataset.playback !== 'playing')
+    problems.add('there is neither a hint nor the takeaway');
   const hasHint = hints > 0;
   const hasSuggestedControl = root.querySelector('.suggested') !== null;
   if (hasHint !== hasSuggestedControl)
