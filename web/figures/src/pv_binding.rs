@@ -61,6 +61,12 @@ impl PvBinding {
         !self.clicks.is_empty() || self.request.scene == Scene::Full
     }
 
+    /// Returns whether a link has set a field that has no control, so that only Reset restores it.
+    fn has_linked_field(&self) -> bool {
+        let fields = [Field::Name, Field::VolumeMode, Field::Selector];
+        (fields.iter()).any(|&field| self.request.selected_options[field as usize] > 0)
+    }
+
     /// Returns the index of the PV that the reader has just clicked, if any.
     fn inspected(&self) -> Option<usize> {
         inspected(&self.clicks)
@@ -157,7 +163,8 @@ impl State for PvBinding {
 
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<UserAction>> {
         let (kept, clicks) = route(discovery);
-        if !kept.iter().all(|field| self.request.is_unchanged_by(field)) {
+        if self.has_linked_field() || !kept.iter().all(|field| self.request.is_unchanged_by(field))
+        {
             return None;
         }
         let click = clicks.into_iter().find(|click| match *click {
@@ -174,7 +181,8 @@ impl State for PvBinding {
 
     fn restart_hint(&self, discovery: Discovery, lang: Lang) -> Hint<UserAction> {
         let (kept, _) = route(discovery);
-        match kept.iter().find(|it| !self.request.is_unchanged_by(it)) {
+        let changed = kept.iter().find(|it| !self.request.is_unchanged_by(it));
+        match changed.filter(|_| !self.has_linked_field()) {
             Some(click) => {
                 Hint::setting(click.clone(), &manifests::option(click, lang).label, lang)
             }
@@ -304,6 +312,26 @@ mod tests {
 
         fn check_hint(&self, hint: &Hint<UserAction>, after: &Self) -> Option<Check> {
             hint.check::<Discovery, _>(&self.cluster(), &after.cluster())
+        }
+
+        fn other_starts(&self) -> Vec<PvBinding> {
+            let fields = [
+                Field::Name,
+                Field::Class,
+                Field::VolumeMode,
+                Field::Selector,
+            ];
+            let mut edits = Vec::from(fields.map(|field| UserAction::SelectOption(field, 1)));
+            edits.extend([
+                UserAction::SetSize("0".into()),
+                UserAction::SetAccessMode(AccessMode::ReadOnlyMany as usize),
+            ]);
+            edits.retain(|_| !self.is_small());
+            Vec::from_iter(
+                edits
+                    .into_iter()
+                    .map(|edit| PvBinding::new(Scene::Full, vec![edit])),
+            )
         }
 
         fn is_solved(&self) -> bool {

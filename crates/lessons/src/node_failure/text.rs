@@ -12,6 +12,7 @@ use tsunagu_i18n::template::fill;
 use tsunagu_i18n::{Lang, Tone, texts};
 use tsunagu_model::cluster::examples::{Failure, Fix, Workload};
 use tsunagu_model::cluster::{Damage, Rule};
+use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 
 const MILLIS_PER_MINUTE: u64 = 60_000;
@@ -461,15 +462,10 @@ fn final_verdict(simulation: &Simulation, guess: Option<Guess>, lang: Lang) -> V
         Some((from, to)) if result.recovers_unaided() => format_range(from, to, lang),
         _ => recovery_time(result, lang),
     };
-    let [_, running_on_node_b] = &trace.running;
-    let node = match running_on_node_b.last() {
-        Some((_, true)) => "node-b",
-        _ => "node-a",
-    };
     let wait_time = |rule| format_minutes(trace.wait_duration(rule).unwrap_or_default(), lang);
     let values = [
         ("pod", simulation.display_name.as_str()),
-        ("node", node),
+        ("node", ["node-a", "node-b"][final_node(simulation).index()]),
         ("span", &span),
         ("grace", &wait_time(Rule::TaintTolerated)),
         ("detach", &wait_time(Rule::StillInUse)),
@@ -479,6 +475,12 @@ fn final_verdict(simulation: &Simulation, guess: Option<Guess>, lang: Lang) -> V
         summary: fill(summary(simulation).text(lang), &values),
         reason: fill(reason(simulation, guess).text(lang), &values),
     }
+}
+
+/// Returns the node on which the pod runs if it recovers.
+fn final_node(simulation: &Simulation) -> NodeId {
+    let [_, running_on_node_b] = &simulation.trace.running;
+    NodeId::from_index(matches!(running_on_node_b.last(), Some((_, true))).into())
 }
 
 fn summary(simulation: &Simulation) -> Summary {

@@ -66,8 +66,8 @@ texts! {
             "バインドを待つ場合と比べよう。「{control}」を選ぶと、どの PV になるだろう。",
             "Now delay the binding. Which PV does “{control}” pick?";
         Outranked:
-            "条件に合う中で最も小さいのは「{control}」だ。選ばれるだろうか。",
-            "“{control}” is the smallest PV that matches. Is it the one?";
+            "条件に合う中で最も小さいのは「{control}」だ。押して順位を確かめよう。",
+            "“{control}” is the smallest PV that matches. Click it to see how it ranks.";
         SizeOnly: "「{control}」では、選び方が変わる。", "“{control}” ranks PVs differently.";
         Unsupported:
             "共有できる PV を新しく作ってもらうつもりで、「{control}」を選んでみよう。",

@@ -2,7 +2,7 @@
 //!
 //! - every sentence of the verdict and the hint is [true](tsunagu_lessons::truth),
 //! - there is a hint or the takeaway, and the hints lead to the takeaway,
-//! - the suggested control is outlined, and is not chosen already,
+//! - a suggested control of the figure's own is outlined, and is not chosen already,
 //! - the link opens the same verdict.
 //!
 //! A search visits every [situation](Explorable::situation). Seeded random walks then add what the
@@ -52,6 +52,11 @@ pub(crate) trait Explorable: State<Click: Debug> {
     /// Returns whether the reader has solved the figure's puzzle, by any route.
     fn is_solved(&self) -> bool {
         false
+    }
+
+    /// Returns whether a link to this state has all that its verdict is about.
+    fn has_verdict_in_link(&self) -> bool {
+        true
     }
 
     /// Returns states to which only a link leads, or more clicks than the search makes.
@@ -120,11 +125,13 @@ impl<S: Explorable> Explorer<S> {
                 if situations.insert(after) {
                     queue.push_back(next);
                 } else if is_new_arrival {
-                    self.check_verdict(&self.open(&next, 0));
+                    let demo = self.open(&next, 0);
+                    self.check_verdict(&demo);
+                    self.check_link(&demo);
                 }
             }
         }
-        self.report.situations = situations.len();
+        self.report.finish_search(situations.len());
     }
 
     /// Checks a state and each event of its playback.
@@ -137,7 +144,8 @@ impl<S: Explorable> Explorer<S> {
             self.check_verdict(&paused);
             self.check_hint(&Rc::new(paused));
         }
-        // Discoveries outlast Undo and a reload, so the reader may bring any of them to any state.
+        // Discoveries outlast Undo and a reload, so the reader may bring them to any state. The
+        // hint for each discovery is reached by bringing all the others.
         let count = state.discoveries().len();
         let all_but = |bit: usize| ((1 << count) - 1) & !(1 << bit);
         for found in (0..count).map(all_but).chain([0]) {
@@ -215,10 +223,9 @@ impl<S: Explorable> Explorer<S> {
     fn check_link(&mut self, demo: &Demo<S>) {
         let linked = permalink::decode(&demo.code).and_then(|link| demo.state.restore(&link.body));
         let verdicts = |state: &S| verdict_text(&view(state, Lang::En).verdicts);
-        let shown = verdicts(&demo.state);
-        // This verdict of `volumes` is about the PVC that a setting has replaced, which a link lacks.
-        let is_same = shown.contains("A new setting starts afresh")
-            || linked.is_ok_and(|linked| verdicts(&linked) == shown);
+        let is_same = linked.is_ok_and(|linked| {
+            !demo.state.has_verdict_in_link() || verdicts(&linked) == verdicts(&demo.state)
+        });
         (self.report).require(is_same, "the link opens the same verdict", demo);
     }
 }
@@ -285,4 +292,12 @@ fn every_sentence_is_true_and_the_hints_end_in_the_takeaway() {
         println!("{}: {report}", figure.slug);
     }
     assert!(reports.iter().all(Report::is_clean), "see the faults above");
+    // A search that has stopped reaching some states would otherwise still pass.
+    if selected.is_none() {
+        let lines = figures
+            .iter()
+            .zip(&reports)
+            .map(|(figure, it)| format!("{}: {it}\n", figure.slug));
+        expect_test::expect_file!["exploration/coverage.txt"].assert_eq(&String::from_iter(lines));
+    }
 }

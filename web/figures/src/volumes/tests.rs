@@ -72,6 +72,11 @@ impl Explorable for Session {
     fn check_hint(&self, hint: &Hint<Click>, after: &Session) -> Option<Check> {
         (hint.check::<Discovery, _>(self, after)).or_else(|| hint.check::<StepHint, _>(self, after))
     }
+
+    /// A link does not say which setting was changed last.
+    fn has_verdict_in_link(&self) -> bool {
+        !self.actions().is_empty()
+    }
 }
 
 /// Returns the result of every click in every situation of a scene, and the opening state.

@@ -1,7 +1,9 @@
 //! The [conditions](crate::truth) of the verdicts and hints of the figures with a timeline. They
 //! are evaluated in the cluster that the timeline draws, which has typical timing.
 
-use super::{Discovery, Moment, Reason, Summary, moment, nearest_minute, reason, summary};
+use super::{
+    Discovery, Moment, Reason, Summary, final_node, moment, nearest_minute, reason, summary,
+};
 use crate::node_failure::simulation::Simulation;
 use crate::node_failure::trace::cluster_at;
 use crate::node_failure::{END, FigureState, Guess};
@@ -122,6 +124,11 @@ impl Statement<Cluster> for Moment {
 impl Statement<(&Simulation, &Cluster)> for Summary {
     fn is_true(self, &(simulation, cluster): &(&Simulation, &Cluster)) -> bool {
         let (outage, usable) = (simulation.outage, cluster.usable_pod());
+        let failed_at = cluster.fix_time - outage.fix_delay;
+        let start = usable.and_then(|pod| pod.running_since);
+        let has_started_in_time = (start.zip(simulation.selected().outcome.recovery)).is_some_and(
+            |(start, (from, to))| (failed_at + from..=failed_at + to).contains(&start),
+        );
         let waiting = || {
             Cluster::at(
                 Outage {
@@ -142,9 +149,13 @@ impl Statement<(&Simulation, &Cluster)> for Summary {
                 let pod = cluster.old_pod();
                 pod.owner.is_none() && !pod.is_active() && cluster.new_pod().is_none()
             }
-            Summary::RecoversUnaided => usable.is_some() && waiting().usable_pod().is_some(),
+            Summary::RecoversUnaided => has_started_in_time && waiting().usable_pod().is_some(),
             Summary::RecoversAfterFix => {
-                usable.is_some_and(|pod| pod.running_since >= Some(cluster.fix_time))
+                has_started_in_time
+                    && usable.is_some_and(|pod| {
+                        pod.running_since >= Some(cluster.fix_time)
+                            && pod.node_id() == Some(final_node(simulation))
+                    })
             }
             Summary::NeverStopped => {
                 let writes = &cluster.volume().writes;
@@ -206,7 +217,23 @@ impl Statement<(&Simulation, &Cluster)> for Reason {
             Reason::NodeDeletedShared => node.removed_at.is_some() && old.removed,
             Reason::Repaired => cluster.is_reachable(old) && old.removed && !old.process_running,
             Reason::RepairedBeforeEviction => cluster.is_reachable(old) && old.is_active(),
-            Reason::RepairRacesEviction => outage.fix == Fix::Repair,
+            Reason::RepairRacesEviction => {
+                let recovers_after = |fix_delay| {
+                    Cluster::at(
+                        Outage {
+                            fix_delay,
+                            ..outage
+                        },
+                        END,
+                    )
+                    .usable_pod()
+                    .is_some()
+                };
+                let (delay, minute) = (outage.fix_delay, Millis::minutes(1));
+                outage.fix == Fix::Repair
+                    && recovers_after(delay - minute)
+                    && !recovers_after(delay + minute)
+            }
             Reason::StillRunning => is_cut_off && old.process_running,
             Reason::DetachedAndStuck => {
                 let is_stuck = |pod: &Pod| pod.node_id() == Some(NODE_A) && !pod.process_running;

@@ -89,6 +89,10 @@ impl Cluster {
         (self.request.modes.iter()).all(|mode| volume.modes.contains(&mode))
     }
 
+    fn has_labels(&self, volume: &StaticVolume) -> bool {
+        self.request.value_of(Field::Selector).is_empty() || volume.disk.is_some()
+    }
+
     fn is_on_other_node(&self, volume: &StaticVolume) -> bool {
         (volume.node).is_some_and(|node| node != self.request.value_of(Field::Node))
     }
@@ -99,11 +103,15 @@ impl Cluster {
 
     /// Returns whether the PVC could bind to a PV, if there were no other.
     fn matches(&self, volume: &StaticVolume) -> bool {
+        let is_reserved = self.chosen.is_some_and(|it| it.claim.is_some());
+        let is_matched_by_scheduler = self.request.waits_for_consumer() && !is_reserved;
         !self.is_too_small(volume)
             && volume.class == self.request.storage_class()
             && self.has_modes(volume)
+            && self.request.value_of(Field::VolumeMode) == "Filesystem"
+            && self.has_labels(volume)
             && !self.is_reserved_for_other(volume)
-            && !(self.request.waits_for_consumer() && self.is_on_other_node(volume))
+            && !(is_matched_by_scheduler && self.is_on_other_node(volume))
     }
 
     fn smallest_match(&self) -> Option<&'static StaticVolume> {
@@ -132,7 +140,7 @@ impl Statement<Cluster> for Summary {
             Summary::WrongClass => is_passed_over(&|it| it.class != request.storage_class()),
             Summary::WrongVolumeMode => request.value_of(Field::VolumeMode) == "Block",
             Summary::ModeMissing => is_passed_over(&|it| !cluster.has_modes(it)),
-            Summary::LabelMissing => is_passed_over(&|it| it.disk.is_none()),
+            Summary::LabelMissing => is_passed_over(&|it| !cluster.has_labels(it)),
             Summary::Reserved => is_passed_over(&|it| cluster.is_reserved_for_other(it)),
             Summary::WrongNode => is_passed_over(&|it| cluster.is_on_other_node(it)),
             Summary::Outranked => chosen.is_some() && is_passed_over(&|it| cluster.matches(it)),
@@ -167,7 +175,8 @@ impl Statement<Cluster> for Reason {
         let is_delayed = request.waits_for_consumer();
         let is_smallest = chosen.is_some() && *chosen == cluster.smallest_match();
         match self {
-            Reason::BoundWhole | Reason::Fits => chosen.is_some_and(|it| cluster.matches(it)),
+            Reason::BoundWhole => chosen.is_some(),
+            Reason::Fits => chosen.is_some_and(|it| cluster.matches(it)),
             Reason::TooSmall => inspected.is_some_and(|it| cluster.is_too_small(it)),
             Reason::NoClass => chosen.is_some_and(|it| it.class.is_none()),
             Reason::WrongClass => {
@@ -183,7 +192,7 @@ impl Statement<Cluster> for Reason {
             }
             Reason::DefaultClass => request.omits_class() && cluster.is_provisioned(),
             Reason::HasProvisioner => cluster.is_provisioned(),
-            Reason::InvalidQuantity => request.size.ends_with('B'),
+            Reason::InvalidQuantity => request.quantity().is_err(),
         }
     }
 }
@@ -201,7 +210,11 @@ impl Suggestion<Cluster> for Discovery {
             Discovery::RightNode => delays,
             Discovery::Outranked => after.inspected == after.smallest_match(),
             Discovery::SizeOnly => delays && before.chosen != after.chosen,
-            Discovery::Unsupported => new.storage_class() == Some("standard"),
+            Discovery::Unsupported => {
+                let shares = |it: &Request| it.modes.contains(AccessMode::ReadWriteMany);
+                new.storage_class() == Some("standard")
+                    && (old.omits_class() != new.omits_class() || (!shares(old) && shares(new)))
+            }
         }
     }
 }

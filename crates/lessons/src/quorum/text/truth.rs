@@ -66,11 +66,16 @@ impl Statement<(&World, &World)> for ComparisonText {
         let is_same_failure = failures(before) == failures(now);
         let writes = [before, now].map(|world| !writers(world).is_empty());
         match self {
-            ComparisonText::Replayed => !now.failed().is_empty(),
+            ComparisonText::Replayed => (failures(before).into_iter())
+                .filter_map(|name| now.placement().domain_named(name))
+                .all(|domain| now.failed().contains(domain)),
             ComparisonText::Dropped => !failures(before).is_subset(&failures(now)),
             ComparisonText::PreviouslyStopped => is_same_failure && writes == [false, true],
             ComparisonText::PreviouslyContinued => is_same_failure && writes == [true, false],
-            ComparisonText::MoreNeeded => now.votes().total == before.votes().total + 1,
+            ComparisonText::MoreNeeded => {
+                let (old, new) = (before.votes(), now.votes());
+                is_same_failure && new.total == old.total + 1 && new.needed > old.needed
+            }
         }
     }
 }

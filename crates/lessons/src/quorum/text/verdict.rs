@@ -96,7 +96,7 @@ pub(super) fn arguments(status: StatusText, world: &World) -> TemplateArgs<'stat
 /// placement and its cluster, and `now` is the new cluster, to which the same failures have been
 /// applied.
 ///
-/// The verdict's reason says that the failures were replayed, and how the placements [`compare`].
+/// The verdict's reason says that the failures were replayed, and how the placements compare.
 #[must_use]
 pub fn verdict_after_change(before: (Preset, &World), now: &World, lang: Lang) -> Verdict {
     let (preset, before) = before;

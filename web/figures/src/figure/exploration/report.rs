@@ -10,8 +10,8 @@ use tsunagu_lessons::truth::Check;
 /// The sentences that a figure has shown, and its faults.
 #[derive(Default)]
 pub(crate) struct Report {
-    /// The number of situations that the search has visited.
-    pub(super) situations: usize,
+    /// The number of situations that the search has visited, and of sentences that it has seen.
+    coverage: (usize, usize),
     sentences: BTreeSet<String>,
     /// Each false sentence and each broken requirement, with the first state that has it.
     faults: BTreeMap<String, String>,
@@ -29,6 +29,11 @@ impl Report {
         }
     }
 
+    /// Records the coverage, before the walks add what depends on their seed.
+    pub(super) fn finish_search(&mut self, situations: usize) {
+        self.coverage = (situations, self.sentences.len());
+    }
+
     pub(super) fn is_clean(&self) -> bool {
         self.faults.is_empty()
     }
@@ -36,7 +41,7 @@ impl Report {
 
 impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (situations, sentences) = (self.situations, self.sentences.len());
+        let (situations, sentences) = self.coverage;
         write!(f, "{situations} situations, {sentences} sentences")?;
         for (fault, state) in &self.faults {
             write!(f, "\n  FALSE: {fault}")?;

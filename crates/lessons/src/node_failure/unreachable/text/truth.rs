@@ -26,8 +26,8 @@ impl Statement<(&Cluster, Option<usize>)> for Message {
             Message::WasOff => !node.powered && !now.running[0],
             Message::WasRunning => now.running[0],
             Message::Moving => node.out_of_service.is_some(),
-            Message::Intact => !node.powered && now.running == [false, true],
-            Message::Corrupted => now.running == [true, true],
+            Message::Intact => !node.powered && now.running[1] && !cluster.is_damaged(),
+            Message::Corrupted => now.running[0] && cluster.is_damaged(),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{Discovery, HintText, Message, explain};
 use crate::quorum::MemberStatus::{Follower, IsolatedLeader, Leader, Leaderless};
-use crate::quorum::partition::{Outcome, Partition, Side};
+use crate::quorum::partition::{Click, Outcome, Partition, Side};
 use crate::quorum::text::truth::writers;
 use crate::truth::{Check, Statement, Suggestion};
 use alloc::vec::Vec;
@@ -63,7 +63,13 @@ impl Suggestion<Partition> for Discovery {
             Discovery::LocalCommit => sides == (Side::Majority, Some(Side::Majority)),
             Discovery::RemoteCommit => sides == (Side::Minority, Some(Side::Majority)),
             Discovery::Failover => !before.is_cut() && after.failover.is_some(),
-            Discovery::MinorityWrite => before.is_cut(),
+            Discovery::MinorityWrite => {
+                let is_refused = matches!(
+                    after.outcome,
+                    Outcome::Rejected(Click::Write(Side::Minority), _)
+                );
+                before.is_cut() && is_refused
+            }
         }
     }
 }
