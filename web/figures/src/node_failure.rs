@@ -18,7 +18,7 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_failure::simulation::{FixResult, Simulation};
-use tsunagu_lessons::node_failure::text::{self as messages, Discovery, Label};
+use tsunagu_lessons::node_failure::text::{self as messages, Discovery, HintText, Label};
 use tsunagu_lessons::node_failure::trace::WaitReason;
 use tsunagu_lessons::node_failure::{END, FigureState, Guess, QUIZ, Scene};
 use tsunagu_lessons::permalink::LinkError;
@@ -196,6 +196,9 @@ impl State for NodeFailure {
     fn restart_hint(&self, discovery: Discovery, lang: Lang) -> Hint<Click> {
         match changes_toward(discovery, self.choices.outage, lang).1[..] {
             [(next, label)] => Hint::setting(Click::Select(next), label, lang),
+            _ if discovery == Discovery::Unaided => {
+                Hint::reset_to_try(HintText::ResetToRecover, lang)
+            }
             _ => Hint::reset(lang),
         }
     }
@@ -367,7 +370,9 @@ mod tests {
         }
 
         fn check_hint(&self, hint: &Hint<Click>, after: &Self) -> Option<Check> {
-            hint.check::<Discovery, _>(&self.choices, &after.choices)
+            let (before, after) = (&self.choices, &after.choices);
+            (hint.check::<Discovery, _>(before, after))
+                .or_else(|| hint.check::<HintText, _>(before, after))
         }
     }
 

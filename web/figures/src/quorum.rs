@@ -239,6 +239,14 @@ impl State for Quorum {
         Some(Hint::click(Click::Choose(preset), text, lang))
     }
 
+    fn restart_hint(&self, discovery: Discovery, lang: Lang) -> Hint<Click> {
+        let text = match discovery {
+            Discovery::TwoSites | Discovery::ThreeSites => HintText::ResetToCompare,
+            Discovery::Disconnected => HintText::ResetToDisconnect,
+        };
+        Hint::reset_to_try(text, lang)
+    }
+
     fn view(&self, context: &Context<Click>) -> View {
         let (world, lang) = (self.world(), context.lang);
         let suggested_domain = match &context.next {
@@ -424,7 +432,7 @@ mod tests {
     #[test]
     fn placements_are_not_compared_if_a_failure_does_not_carry_over() {
         let reason = |domains, preset| after(domains, Some(preset)).verdict(Lang::En).reason;
-        let dropped = "This placement has no vpn, so the two cannot be compared.";
+        let dropped = "This placement lacks vpn, so the two placements cannot be compared.";
         assert_eq!(
             reason(&["vpn", "host-1"], Preset::OneHypervisor),
             format!("Replayed the failure of host-1. {dropped}")

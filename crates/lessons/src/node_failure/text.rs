@@ -110,6 +110,16 @@ texts! {
 }
 
 texts! {
+    /// The hint for a click on the way to a [`Discovery`].
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum HintText {
+        ResetToRecover:
+            "何もしなくても復旧する設定もある。「リセット」して探そう。",
+            "With the right settings, no fix is needed. “Reset”, and find them.";
+    }
+}
+
+texts! {
     /// The verdict on a moment before the outage has run its course.
     enum Moment {
         Silent:
@@ -230,7 +240,7 @@ texts! {
             "新しい Pod がすぐ作成され、共有ボリュームは待たずに使える。",
             "The new pod is created at once, and a shared volume needs no detach.";
         Tainted:
-            "これは node-a が止まったという宣言で、Kubernetes は確かめずに信じる。",
+            "テイントは node-a が止まったという宣言で、Kubernetes は確かめずに信じる。",
             "The taint declares that node-a is off, and Kubernetes trusts it without checking.";
         NodeDeleted:
             "古い Pod が GC で消え、その {detach}後にデタッチされる。",

@@ -70,8 +70,8 @@ texts! {
             "“{control}” is the smallest PV that matches. Click it to see how it ranks.";
         SizeOnly: "「{control}」では、選び方が変わる。", "“{control}” ranks PVs differently.";
         Unsupported:
-            "共有できる PV を新しく作ってもらうつもりで、「{control}」を選んでみよう。",
-            "Try to get a new shared PV by choosing “{control}”.";
+            "デフォルトのクラスは共有用の PV を作れるだろうか。「{control}」を選ぼう。",
+            "Can the default class provision a shared PV? Choose “{control}”.";
     }
 }
 

@@ -205,10 +205,13 @@ fn verdict_texts(world: &World, last: Option<UserAction>) -> VerdictTexts {
     let terminating = VerdictTexts::plain(Summary::Terminating, Reason::Terminating);
     let location = DataLocation::from_world(world);
     match (location, is_retained(world), last) {
-        (DataLocation::Terminating, true, _) => {
+        (DataLocation::Terminating, true, Some(UserAction::TogglePolicy)) => {
             return VerdictTexts::success(Summary::Rescued, Reason::Rescued);
         }
-        (DataLocation::Claimed, true, Some(UserAction::TogglePolicy)) if has_pod => {
+        (DataLocation::Terminating, true, _) => {
+            return VerdictTexts::success(Summary::Retained, Reason::Terminating);
+        }
+        (DataLocation::Claimed, true, Some(UserAction::TogglePolicy)) => {
             return VerdictTexts::success(Summary::Retained, Reason::Used);
         }
         (DataLocation::Deleted, _, Some(UserAction::TogglePolicy)) => {
@@ -235,6 +238,10 @@ fn verdict_texts(world: &World, last: Option<UserAction>) -> VerdictTexts {
         DataLocation::Terminating => terminating,
         DataLocation::Deleted if has_claim => {
             VerdictTexts::danger(Summary::Recreated, Reason::Lost)
+        }
+        // The PVC that has just gone may have had another PV.
+        DataLocation::Deleted if world.volumes().count() > 1 => {
+            VerdictTexts::danger(Summary::TooLate, Reason::Deleted)
         }
         DataLocation::Deleted => VerdictTexts::danger(Summary::Deleted, Reason::Deleted),
         DataLocation::Released if has_claim => {

@@ -7,7 +7,7 @@ use tsunagu_i18n::{Lang, TextKey, texts};
 texts! {
     /// The hints that any figure can give. Each asserts only that its control changes something.
     pub(super) enum SharedHint {
-        Reset: "「リセット」すれば、別の展開も試せる。", "“Reset” lets you try another way.";
+        Reset: "「リセット」すると、まだ見ていない展開に進める。", "There is more to see after “Reset”.";
         Setting: "「{control}」を選ぶと、別の展開も見られる。", "There is more to see with “{control}”.";
         Next: "「次へ」で、時間を進められる。", "“Next” moves the clock on.";
         Play: "「再生」で、この続きを見られる。", "“Play” shows what happens next.";

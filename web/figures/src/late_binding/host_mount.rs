@@ -69,12 +69,13 @@ impl Drawn for HostMount {
         matches!(discovery, Status::FilesWiped | Status::Working)
     }
 
-    fn restart_hint(&self, goal: Status, lang: Lang) -> Hint<Action> {
-        let mut settings = Setting::ALL.into_iter();
-        match (goal, settings.rfind(|it| !it.is_on(self.world.template()))) {
-            (Status::FilesKept, _) => Hint::reset_to_try(HintText::ResetToSave, lang),
-            (_, Some(setting)) => Hint::setting(Action::Toggle(setting), setting.into(), lang),
-            (_, None) => Hint::reset(lang),
+    fn restart_hint(goal: Status, lang: Lang) -> Hint<Action> {
+        match goal {
+            Status::FilesKept => Hint::reset_to_try(HintText::ResetToSave, lang),
+            Status::WorkingOutsideVolume => {
+                Hint::click(Action::Toggle(Setting::ForceShared), HintText::Shared, lang)
+            }
+            _ => Hint::reset(lang),
         }
     }
 

@@ -24,7 +24,7 @@ pub(super) trait Drawn: Scenario + Clone + 'static {
 
     /// Returns the hint that makes an unreachable discovery reachable again. See
     /// [`State::restart_hint`].
-    fn restart_hint(&self, _discovery: Self::Discovery, lang: Lang) -> Hint<Self::Action> {
+    fn restart_hint(_discovery: Self::Discovery, lang: Lang) -> Hint<Self::Action> {
         Hint::reset(lang)
     }
 
@@ -123,7 +123,7 @@ impl<S: Drawn> State for Session<S> {
     }
 
     fn restart_hint(&self, discovery: S::Discovery, lang: Lang) -> Hint<S::Action> {
-        self.scenario.restart_hint(discovery, lang)
+        S::restart_hint(discovery, lang)
     }
 
     fn motion(&self, _: Option<&Clock>) -> Vec<Cue> {

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::request_path::{Click, Run, SLUG, TICK};
 use tsunagu_lessons::outage::shop::{Part, Status};
-use tsunagu_lessons::outage::text::request_path::{self as messages, Discovery, Label};
+use tsunagu_lessons::outage::text::request_path::{self as messages, Discovery, HintText, Label};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_ui::components::Tools;
 
@@ -64,6 +64,15 @@ impl State for Rc<Run> {
         let (part, step) = next_part(self.result(), discovery)?;
         let hint = Hint::click(self.click_at_end(part), step, lang);
         Some(hint.with(&[("part", messages::part(part, lang))]))
+    }
+
+    fn restart_hint(&self, _: Discovery, lang: Lang) -> Hint<Click> {
+        let mut off = Part::ALL.into_iter().filter(|&it| !self.result().is_on(it));
+        match (off.next(), off.next()) {
+            (Some(part), None) => Hint::click(self.click_at_end(part), HintText::SwitchOn, lang)
+                .with(&[("part", messages::part(part, lang))]),
+            _ => Hint::reset(lang),
+        }
     }
 
     /// Returns a clock with one event per tick. Before the first click, it is paused at its start.
@@ -166,7 +175,9 @@ mod tests {
         }
 
         fn check_hint(&self, hint: &Hint<Click>, after: &Self) -> Option<Check> {
-            hint.check::<Discovery, _>(self.result(), after.result())
+            let (before, after) = (self.result(), after.result());
+            (hint.check::<Discovery, _>(before, after))
+                .or_else(|| hint.check::<HintText, _>(before, after))
         }
     }
 

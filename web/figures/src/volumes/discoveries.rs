@@ -132,6 +132,7 @@ pub(super) fn restart_hint(cluster: &Cluster, discovery: Discovery, lang: Lang) 
         }
         Discovery::WrongZone => offer(Setting::Binding(VolumeBindingMode::Immediate)),
         _ if cluster.settings.zones => offer(Setting::Zones(false)),
+        Discovery::Moved => Hint::reset_to_try(StepHint::ResetToMove, lang),
         Discovery::TwoWriters if cluster.scene == Scene::Moving => {
             Hint::reset_to_try(StepHint::ResetToForce, lang)
         }
@@ -154,6 +155,8 @@ fn is_reachable(cluster: &Cluster, discovery: Discovery) -> bool {
         // This scene cannot start another pod on node-a.
         Discovery::TwoWriters if cluster.scene == Scene::Moving => cluster.may_be_used_on(NODE_A),
         Discovery::Moved => cluster.unconfirmed().is_empty(),
+        // In this scene, one click starts a pod again.
+        _ if cluster.scene == Scene::Sharing => true,
         _ if is_tearing_down(cluster) => false,
         Discovery::TwoWriters => {
             forced_from(cluster).is_none_or(|node| !cluster.is_attached_to(node))

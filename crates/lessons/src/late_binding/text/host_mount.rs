@@ -66,6 +66,9 @@ texts! {
         NotShared:
             "「force-shared」がない場合も見ておこう。",
             "See what happens without “force-shared”, too.";
+        Shared:
+            "「force-shared」をオンにすると、もう 1 つの設定も試せる。",
+            "Turn “force-shared” on to try the other setting.";
     }
 }
 

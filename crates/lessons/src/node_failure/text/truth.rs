@@ -2,7 +2,8 @@
 //! are evaluated in the cluster that the timeline draws, which has typical timing.
 
 use super::{
-    Discovery, Moment, Reason, Summary, final_node, moment, nearest_minute, reason, summary,
+    Discovery, HintText, Moment, Reason, Summary, final_node, moment, nearest_minute, reason,
+    summary,
 };
 use crate::node_failure::simulation::Simulation;
 use crate::node_failure::trace::cluster_at;
@@ -268,5 +269,17 @@ impl Suggestion<FigureState> for Discovery {
                 settings(new) == settings(old) + 1
             }
         }
+    }
+}
+
+impl Suggestion<FigureState> for HintText {
+    fn is_true(self, _: &FigureState, after: &FigureState) -> bool {
+        let HintText::ResetToRecover = self;
+        let outage = Outage {
+            workload: Workload::Deployment,
+            shared: true,
+            ..after.outage
+        };
+        outage.fix == Fix::Wait && Cluster::at(outage, END).usable_pod().is_some()
     }
 }

@@ -54,6 +54,16 @@ texts! {
 }
 
 texts! {
+    /// The hint for a click on the way to a [`Discovery`].
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum HintText {
+        SwitchOn:
+            "「{part}」が戻ると、どうなるだろう。もう一度押してみよう。",
+            "What happens when “{part}” is back? Click it to switch it on.";
+    }
+}
+
+texts! {
     /// The first sentence of a verdict, about both streams.
     enum Summary {
         BothWork: "注文も kubectl も通っている。", "Orders and kubectl both go through.";

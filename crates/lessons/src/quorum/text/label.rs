@@ -59,6 +59,12 @@ texts! {
         Replay:
             "「3 拠点」に切り替えると、同じ障害で比べられる。",
             "Replay this failure in “three sites”.";
+        ResetToCompare:
+            "「リセット」して、site-a の停電に耐える配置を探そう。",
+            "“Reset”, and look for a placement that survives the loss of site-a.";
+        ResetToDisconnect:
+            "3 拠点に分けても止まることがある。「リセット」して確かめよう。",
+            "Even three sites can share a weakness. “Reset”, and see how.";
         SharedIsp:
             "「3 拠点、ISP 共有」には、見えにくい弱点がある。",
             "“three sites, one ISP” has a weakness that is easy to miss.";

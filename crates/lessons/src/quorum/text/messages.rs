@@ -108,7 +108,7 @@ texts! {
         Replayed: "{domains} の障害をこの配置で再現した。", "Replayed the failure of {domains}.";
         Dropped:
             "この配置に {domains} はないので、比較はできない。",
-            "This placement has no {domains}, so the two cannot be compared.";
+            "This placement lacks {domains}, so the two placements cannot be compared.";
         PreviouslyStopped:
             "{name}では止まっていた。",
             "With {name}, writes stopped.";

@@ -65,8 +65,8 @@ texts! {
             "「VPN の往復時間」を、右端まで動かしてみよう。",
             "Drag “Round trip of the VPN” to the end.";
         Election:
-            "ここでリーダーの「m1」が止まると、向こうの 1 票が必要になる。",
-            "If the leader, “m1”, stops now, m3's vote is needed.";
+            "ここでリーダー「m1」のスイッチを切ると、向こうの 1 票が必要になる。",
+            "Switch off the leader, “m1”, so that m3's vote is needed.";
     }
 }
 

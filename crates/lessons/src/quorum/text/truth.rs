@@ -97,6 +97,7 @@ impl Suggestion<World> for HintText {
         match self {
             HintText::ThreeSites => placement.domains_of_kind(DomainKind::Site).len() == 3,
             HintText::Replay => !before.failed().is_empty() && failures(before) == failures(after),
+            HintText::ResetToCompare | HintText::ResetToDisconnect => after.failed().is_empty(),
             HintText::SharedIsp => (placement.domains_of_kind(DomainKind::Link).iter())
                 .any(|link| stops_writes(after, link)),
         }

@@ -81,6 +81,9 @@ texts! {
         Binding:
             "「{control}」を選ぶと、作る時機が変わる。",
             "“{control}” changes when the volume is made.";
+        ResetToMove:
+            "「リセット」して、今度は安全に移してみよう。",
+            "“Reset”, and move it safely this time.";
         ResetToForce:
             "「リセット」して、今度はアンマウントを待たずに移してみよう。",
             "“Reset”, and move it without the unmount this time.";

@@ -170,6 +170,7 @@ impl Suggestion<Session> for StepHint {
             StepHint::AttachAfterForce => attaches && !old.unconfirmed().is_empty(),
             StepHint::Zones => !old.settings.zones && new.settings.zones,
             StepHint::Binding => old.settings.binding != new.settings.binding,
+            StepHint::ResetToMove => !old.unconfirmed().is_empty(),
             StepHint::ResetToForce => {
                 (old.history.events()).any(|it| matches!(it, Event::Unmounted { .. }))
             }

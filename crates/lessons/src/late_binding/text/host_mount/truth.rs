@@ -64,6 +64,7 @@ impl Suggestion<World> for HintText {
             HintText::Mount => !is_mounted(before) && is_mounted(after),
             HintText::Signal => !before.pod(POD).has_ready_file && after.pod(POD).has_ready_file,
             HintText::NoPropagation => turns_off(Setting::HostToContainer),
+            HintText::Shared => !before.template().force_shared && after.template().force_shared,
             HintText::NotShared => turns_off(Setting::ForceShared),
         }
     }

@@ -1,6 +1,6 @@
 //! The [conditions](crate::truth) of the verdicts and hints of the `request-path` figure.
 
-use super::{Discovery, Reason, Remark, Summary, explain};
+use super::{Discovery, HintText, Reason, Remark, Summary, explain};
 use crate::outage::request_path::Tick;
 use crate::outage::shop::{Part, PodState, Status};
 use crate::truth::{Check, Statement, Suggestion};
@@ -98,5 +98,12 @@ impl Suggestion<Status> for Discovery {
             Discovery::Replaced => members.0 < 2 && members.0 < members.1,
             Discovery::PathCut => before.has_quorum() && before.is_served() && after.has_quorum(),
         }
+    }
+}
+
+impl Suggestion<Status> for HintText {
+    fn is_true(self, before: &Status, after: &Status) -> bool {
+        let HintText::SwitchOn = self;
+        (Part::ALL.iter()).any(|&part| !before.is_on(part) && after.is_on(part))
     }
 }
