@@ -43,8 +43,11 @@ pub const PROSE_CHARACTERS: usize = 2_000;
 pub const CODE_SPANS: usize = 20;
 /// The work after which a check fails. All checks together may cost as much as one input.
 pub const CHECK_STEPS: u64 = INPUT_STEPS / CHECKS as u64;
-/// The number of vanished files that are checked for a surviving copy. It applies to all pods
-/// together, and to each volume. The stored [digest](crate::Session::digest) depends on it.
+/// The number of files of a destroyed volume, largest first, that are checked for a surviving copy.
+pub const COMPARED_FILES: usize = 1_000;
+
+/// The number of files of all vanished pods that are checked for a surviving copy, and the number of
+/// files of each volume in the stored [digest](crate::Session::digest).
 pub const LOST_FILES: usize = 20;
 /// The number of intermediate cluster states that are kept per input, for the picture to animate.
 pub const TRAIL: usize = 40;

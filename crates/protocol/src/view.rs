@@ -197,7 +197,7 @@ pub struct Progress {
     /// text that says what is wrong with the workaround.
     pub trap: Option<String>,
     /// Whether the challenge is solved, and everything that was written in the cluster since the
-    /// start of its setup still exists. A challenge can be solved without that.
+    /// start of its setup still exists. A challenge can be solved without that. Only a view sets it.
     pub is_data_intact: bool,
 }
 

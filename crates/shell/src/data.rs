@@ -30,6 +30,15 @@ impl<T: AsRef<[u8]>> From<T> for Data {
 }
 
 impl Data {
+    /// Returns whether both start with the same memory, as a file and its copy by `cp` do.
+    #[must_use]
+    pub fn shares_memory_with(&self, other: &Data) -> bool {
+        match (self.extents.first(), other.extents.first()) {
+            (Some(Extent::Bytes(own)), Some(Extent::Bytes(other))) => Rc::ptr_eq(own, other),
+            _ => false,
+        }
+    }
+
     /// Returns the length in bytes.
     #[must_use]
     pub fn len(&self) -> u64 {

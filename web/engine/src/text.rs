@@ -63,7 +63,7 @@ tsunagu_i18n::texts! {
         GoneFrom: "{place}から消えた", "lost from the {place}";
         Deleted: "削除済み", "deleted";
         ObjectDeleted: "PV は削除済み", "PV deleted";
-        FilesRemain: "ファイルは残っている", "its files remain";
+        FilesRemain: "（ファイルは残っている）", "(files remain)";
         VolumeDeleted: "{volume} は削除された", "{volume} deleted";
         DiskLost: "{volume} のディスクは失われた", "{volume} has lost its disk";
         StillRunning: "実際はまだ動いている", "but still running";

@@ -91,6 +91,7 @@ fn view(scene: &Scene<'_>, shown: &Session) -> View {
 
 fn clipped_progress(session: &Session) -> Progress {
     let mut progress = session.progress().clone();
+    progress.is_data_intact = progress.is_solved() && session.is_data_intact();
     progress.loss = progress.loss.map(|loss| clip(&loss, 2 * LABEL_LENGTH));
     for reason in progress.reasons.iter_mut().flatten() {
         *reason = clip(reason, LABEL_LENGTH);

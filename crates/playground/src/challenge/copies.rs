@@ -53,12 +53,13 @@ impl<'a> Copies<'a> {
     }
 
     /// Returns whether any file has the contents of `original` somewhere in it. That is enough for
-    /// the data of a challenge, which is generated to be unlike any other file.
+    /// the data of a challenge, where a false loss would deny a solution that the checks accept.
     pub(super) fn has_contents(&self, original: &Data) -> bool {
         let has_them = |file: &Candidate<'_>| {
             starts_with(file.data, original) || file.text().is_some_and(|it| is_in(original, it))
         };
-        original.len() >= DISTINCTIVE_BYTES && self.0.iter().any(has_them)
+        self.0.iter().any(|file| file.data == original)
+            || (original.len() >= DISTINCTIVE_BYTES && self.0.iter().any(has_them))
     }
 
     /// Returns whether `original` is a database table that still exists in an updated form: a table
@@ -88,13 +89,18 @@ impl Candidate<'_> {
     }
 
     /// Returns whether it is the same file, which may have been either renamed or appended to. An
-    /// empty file has only its name to be recognized by.
+    /// empty file has only its name to be recognized by. A short one can equal another by chance, so
+    /// a renamed copy must be the reader's, or have been made by `cp`.
     fn is_copy(&self, name: &str, original: &Data) -> bool {
         let has_same_size = self.data.len() == original.len();
         if original.is_empty() {
             return has_same_size && self.is_named(name);
         }
-        (has_same_size || self.is_named(name)) && starts_with(self.data, original)
+        let is_renamed = has_same_size
+            && (original.len() >= DISTINCTIVE_BYTES
+                || self.is_on_workstation
+                || self.data.shares_memory_with(original));
+        (is_renamed || self.is_named(name)) && starts_with(self.data, original)
     }
 
     /// Returns whether it is a tar archive or a file of the reader's that has `original` in it.

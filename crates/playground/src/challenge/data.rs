@@ -3,7 +3,6 @@
 //! A challenge names its data without directories, because a solution may move it anywhere.
 
 use crate::cluster::Cluster;
-use crate::limits;
 use crate::placement::WORKSTATION;
 use std::cmp::Reverse;
 use tsunagu_databases::has_rows;
@@ -13,7 +12,7 @@ use tsunagu_shell::{Data, Inode};
 /// table of a database, or else the largest file.
 #[must_use]
 pub fn main_file(root: &Inode) -> Option<(String, &Data)> {
-    valuable_files(root).into_iter().next()
+    valuable_files(root).next()
 }
 
 /// Returns the contents of the files with this name on all volumes, snapshots, nodes and
@@ -40,9 +39,9 @@ pub(super) fn files_named<'a>(root: Option<&'a Inode>, name: &str) -> Vec<&'a Da
         .collect()
 }
 
-/// Returns the largest files below a directory, with their names. If some of the files are database
+/// Returns the files below a directory with their names, largest first. If some of them are database
 /// tables, only tables are returned, because the other files are the server's internals.
-pub(crate) fn valuable_files(root: &Inode) -> Vec<(String, &Data)> {
+pub(crate) fn valuable_files(root: &Inode) -> impl Iterator<Item = (String, &Data)> {
     let mut files = root.files();
     if files.iter().any(|(_, file)| has_rows(file)) {
         files.retain(|(_, file)| has_rows(file));
@@ -50,9 +49,7 @@ pub(crate) fn valuable_files(root: &Inode) -> Vec<(String, &Data)> {
     files.sort_by_key(|(_, file)| Reverse(file.len()));
     files
         .into_iter()
-        .take(limits::LOST_FILES)
         .map(|(path, file)| (file_name(&path).into(), file))
-        .collect()
 }
 
 /// Returns whether `text` contains the entire contents of `file`.

@@ -4,6 +4,7 @@
 use super::copies::Copies;
 use super::data::{files_named, main_file, originals, valuable_files};
 use crate::cluster::Cluster;
+use crate::limits;
 use tsunagu_databases::has_rows;
 use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{Damage, Volume, VolumeId, VolumePhase};
@@ -122,7 +123,7 @@ pub(crate) fn file_without_copy<'a>(
     // A raw device is a file from the start, even if nobody has written to it.
     let is_raw = root.entries().any(|(_, inode)| inode.is_block_device());
     let copies = Copies::in_cluster(cluster);
-    let mut files = valuable_files(root).into_iter();
+    let mut files = valuable_files(root).take(limits::COMPARED_FILES);
     files.find(|(name, file)| !(copies.has(name, file) || (is_raw && file.is_empty())))
 }
 

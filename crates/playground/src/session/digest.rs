@@ -4,11 +4,11 @@
 //! every reader that their work replays differently. `tests/stored` notices that.
 
 use super::Session;
-use crate::PodFile;
 use crate::challenge::data::valuable_files;
 use crate::json::JsonExt;
 use crate::objects::meta::ResourceExt;
 use crate::store::Kind;
+use crate::{PodFile, limits};
 use tsunagu_protocol::{DIGEST_LENGTH, short_hash};
 use tsunagu_shell::Data;
 
@@ -47,7 +47,8 @@ impl Session {
 
         let world = cluster.world();
         for (id, volume) in world.volumes().filter(|(id, _)| !cluster.is_destroyed(*id)) {
-            for (name, data) in cluster.contents(id).map(valuable_files).unwrap_or_default() {
+            let files = cluster.contents(id).into_iter().flat_map(valuable_files);
+            for (name, data) in files.take(limits::LOST_FILES) {
                 lines.push(format!(
                     "File {}:{name} {}",
                     volume.spec.name,

@@ -17,20 +17,25 @@ use tsunagu_shell::{Data, Inode};
 const SERVER_MARKERS: [&str; 2] = ["PG_VERSION", "ibdata1"];
 
 impl Session {
-    /// Returns whether everything that the setup, the reader or a pod has written still exists.
-    pub(super) fn is_data_intact(&self) -> bool {
+    /// Returns whether everything that the setup, the reader or a pod has written still exists. This
+    /// reads the whole history, so it is not part of the session's [`progress`](Session::progress).
+    #[must_use]
+    pub fn is_data_intact(&self) -> bool {
         let now = &self.terminal.cluster;
         let copies = Copies::in_cluster(now);
         // Most files are the same in many states, and are looked up only once.
-        let mut found: BTreeMap<String, &Data> = BTreeMap::new();
+        let mut found: BTreeMap<String, Vec<&Data>> = BTreeMap::new();
         for (name, file) in self.past_clusters().flat_map(written_files) {
-            if found.get(&name) == Some(&file) {
+            if found
+                .get(&name)
+                .is_some_and(|it| it.iter().rev().any(|it| *it == file))
+            {
                 continue;
             }
             if !(copies.has(&name, file) || (has_rows(file) && copies.has_all_rows(&name, file))) {
                 return false;
             }
-            found.insert(name, file);
+            found.entry(name).or_default().push(file);
         }
 
         // An empty file counts only if its volume was destroyed, since programs use such files as

@@ -60,13 +60,8 @@ impl Session {
             Some(entry) => (entry.steps_done, entry.transcript()),
             None => (0, String::new()),
         };
-        let progress =
-            self.challenge
-                .progress(&self.start, &self.terminal, steps_done, &transcript);
-        Progress {
-            is_data_intact: progress.is_solved() && self.is_data_intact(),
-            ..progress
-        }
+        self.challenge
+            .progress(&self.start, &self.terminal, steps_done, &transcript)
     }
 
     /// Returns only what the last change has destroyed, since there is no goal.

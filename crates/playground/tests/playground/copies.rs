@@ -32,6 +32,8 @@ fn a_file_is_lost_with_its_pv_unless_it_has_a_real_copy() {
     );
     let archive = "k exec db-1 -- tar cz -C /data . > backup.tgz";
     let concatenation = "k exec db-1 -- cat /etc/hostname /data/a > backup";
+    let many = "for i in $(seq 25); do seq 100 > f$i; done";
+    let many_and_key = &format!("{many}; echo secret > key");
     // The PV of db-1 is deleted, and that of db-0 stays.
     for (on_deleted, on_other, backup, is_lost) in [
         ("true", "true", "true", false),
@@ -49,7 +51,18 @@ fn a_file_is_lost_with_its_pv_unless_it_has_a_real_copy() {
         ("seq 100 > a", "seq 200 > b", "true", true),
         ("seq 50 60 > a", "seq 200 > b", "true", true),
         ("seq 100 > a", "seq 200 > a", "true", false),
-        ("echo hello > a", "echo hello > b", "true", false),
+        ("echo hello > a", "echo hello > b", "true", true),
+        ("echo hello > a", "echo hello > a", "true", false),
+        ("echo node-a > a", "true", "true", true),
+        ("echo hello > a", "true", "k cp db-1:/data/a saved", false),
+        (
+            "echo hello > a",
+            "true",
+            "k exec db-1 -- cat /data/a > saved",
+            false,
+        ),
+        ("seq 100 > a", "seq 100 > b", "true", false),
+        (many_and_key, many, "true", true),
         ("echo hello > a", "true", archive, false),
         ("seq 100 > a", "true", concatenation, false),
     ] {
@@ -96,7 +109,7 @@ fn every_solution_keeps_all_data_except_for_the_order_that_burned_with_its_site(
     let loses_data = |name: &&str| {
         let mut session = start(name);
         solve(&mut session);
-        !session.progress().is_data_intact
+        !session.is_data_intact()
     };
     let names = CHALLENGES.map(|(name, _)| name).into_iter();
     assert_eq!(Vec::from_iter(names.filter(loses_data)), ["lost-site"]);
@@ -127,7 +140,7 @@ fn data_that_the_goal_does_not_need_can_be_lost_on_the_way() {
         let mut session = start(name);
         run(&mut session, &Vec::from_iter(lines.iter().map(|it| &**it)));
         solve(&mut session);
-        assert_eq!(session.progress().is_data_intact, is_intact, "{lines:?}");
+        assert_eq!(session.is_data_intact(), is_intact, "{lines:?}");
     }
 }
 
@@ -144,8 +157,7 @@ fn a_challenge_that_lists_no_data_can_lose_some_in_its_setup_or_later() {
         let source = format!("{}  - {setup}\n{goal}", super::source("one-file"));
         let mut session = Session::start(&source, Lang::En).expect("it starts");
         run(&mut session, &[line, "k create namespace done"]);
-        let progress = session.progress();
-        assert!(progress.is_solved());
-        assert_eq!(progress.is_data_intact, is_intact, "{setup}, {line}");
+        assert!(session.progress().is_solved());
+        assert_eq!(session.is_data_intact(), is_intact, "{setup}, {line}");
     }
 }

@@ -487,7 +487,7 @@ fn a_volume_that_outlives_its_pv_has_no_reclaim_policy() {
         panic!("there is one disk");
     };
     let facts = visible(&disk.facts.as_ref().expect("it is a PV").label);
-    assert_eq!(facts, "PV deleted its files remain node-a");
+    assert_eq!(facts, "PV deleted (files remain) node-a");
     assert_eq!(disk.lines, ["hello"]);
 }
 
@@ -499,7 +499,7 @@ fn a_deleted_pv_says_whether_its_files_remain() {
         (
             &[retain, delete][..],
             "pv-1 · 1Gi",
-            "PV deleted its files remain",
+            "PV deleted (files remain)",
         ),
         (&[delete], "pv-1 deleted", "orders"),
     ] {
