@@ -152,25 +152,30 @@ fn driver_note(cluster: &Cluster, object: &Object) -> Option<Text> {
         Kind::CSI_DRIVER => &object.key.name,
         _ => object.csi_driver()?,
     };
-    if !drivers::exists(&cluster.model, driver) {
-        Some(absent_driver_note(driver))
-    } else if driver.contains('/') && driver != NO_PROVISIONER {
-        Some(provisioner_note(driver))
-    } else {
-        None
+    let is_class = object.key.kind == Kind::CLASS;
+    match drivers::implementation(cluster, driver) {
+        Some(known) if known == driver => {
+            (driver.contains('/') && driver != NO_PROVISIONER).then(|| provisioner_note(driver))
+        }
+        Some(known) if is_class => Some(localized!(
+            "{driver} は、それを宣言するワークロードがある間、デフォルト設定の {known} として動く。",
+            "While a workload declares {driver}, it acts like {known} with default settings."
+        )),
+        _ => Some(absent_driver_note(driver, is_class)),
     }
 }
 
-fn absent_driver_note(name: &str) -> Text {
+fn absent_driver_note(name: &str, is_class: bool) -> Text {
+    let looks_like_csi = name.contains('.') && !name.contains('/');
     if drivers::is_in_tree(name) {
         localized!(
             "Kubernetes 自体は {name} でボリュームを作成できない。disk.csi.example は使える。",
             "Kubernetes itself cannot provision volumes with {name}. You can use disk.csi.example."
         )
-    } else if drivers::can_be_declared(name) {
+    } else if is_class && !looks_like_csi {
         localized!(
-            "{name} は、それを PROVISIONER_NAME に指定したワークロードができるまで、ボリュームを作成しない。share.csi.example は使える。",
-            "{name} creates no volumes until a workload has it as its PROVISIONER_NAME. You can use share.csi.example."
+            "{name} は、それを PROVISIONER_NAME に指定したワークロードができるまでこのクラスターで動かないため、ボリュームを作成しない。share.csi.example は使える。",
+            "{name} does not run in this cluster until a workload has it as its PROVISIONER_NAME, so it creates no volumes. You can use share.csi.example."
         )
     } else {
         localized!(

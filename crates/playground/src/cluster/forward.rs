@@ -13,7 +13,6 @@ pub(super) fn changes(cluster: &mut Cluster) {
     let changes = cluster.store.take_changes(Watcher::Model);
     for change in &changes {
         if cluster.model.index(&change.object).is_none() {
-            drivers::install_declared(cluster, &change.object);
             forward_creation(cluster, &change.object);
         }
         forward_write(cluster, change);

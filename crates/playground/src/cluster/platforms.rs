@@ -294,8 +294,8 @@ pub(super) fn source_template(provisioner: &str) -> Option<&'static Value> {
 }
 
 /// Replaces the CSI source of a new PV, if its provisioner creates another kind of volume source.
-pub(super) fn replace_source(volume: &mut Value, name: &str) {
-    let Some(template) = volume.csi_driver().and_then(source_template) else {
+pub(super) fn replace_source(volume: &mut Value, name: &str, provisioner: &str) {
+    let Some(template) = source_template(provisioner) else {
         return;
     };
     let reference = volume.claim_ref().clone();

@@ -133,7 +133,7 @@ sources:
     - hostPath: {path: /opt/local-path-provisioner/$name_$namespace_$claim, type: DirectoryOrCreate}
   - - ^openebs.io/local$
     - local: {path: /var/openebs/local/$name}
-  - - /.*nfs|nfs.*/|^[^.]*nfs[^.]*$
+  - - /nfs-subdir-external-provisioner$
     - nfs: {server: 10.0.0.3, path: /export/$namespace-$claim-$name}
   - - ^kubernetes.io/aws-ebs$
     - awsElasticBlockStore: {volumeID: $handle, fsType: $fsType}

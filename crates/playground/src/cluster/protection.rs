@@ -176,7 +176,7 @@ pub(super) fn release_from_provisioner(cluster: &mut Cluster, volume: &Object) {
         && id.is_some_and(|id| cluster.runtime.is_destroyed(id));
     let is_done = is_deleted || volume.reclaim_policy() != "Delete";
 
-    if is_done && drivers::runs(&cluster.model, provisioner) {
+    if is_done && drivers::implementation(cluster, provisioner).is_some() {
         cluster
             .store
             .remove_finalizer(&volume.key, EXTERNAL_DELETION);

@@ -13,7 +13,7 @@ use crate::json::JsonExt;
 use crate::objects::{ClaimExt, ClassExt, ResourceExt, StorageExt, VolumeExt, WorkloadExt, volume};
 use crate::runtime::FILESTORE_ADDRESS;
 use crate::seeds::{hash, suffix};
-use crate::store::{Kind, Notice, Object, Store};
+use crate::store::{Kind, Notice, Object};
 use crate::typos::real_names;
 use serde_json::{Value, json};
 use tsunagu_i18n::{Text, localized};
@@ -83,6 +83,11 @@ fn hold_local_deletions(cluster: &mut Cluster) {
 }
 
 fn sync_claim(cluster: &mut Cluster, id: ClaimId, claim: &Object, class: &Object) {
+    let provisioner = class.provisioner();
+    // A workload may have declared the provisioner since the class was created.
+    if !drivers::exists(&cluster.model, provisioner) {
+        drivers::install_stand_in(cluster, provisioner);
+    }
     let refusal = refusal(cluster, claim, class);
     cluster
         .model
@@ -91,7 +96,7 @@ fn sync_claim(cluster: &mut Cluster, id: ClaimId, claim: &Object, class: &Object
         return;
     };
 
-    let (key, provisioner) = (&claim.key, class.provisioner());
+    let key = &claim.key;
     handover::request(cluster, key, provisioner);
     let message = match refusal {
         Refusal::Absent => return,
@@ -115,15 +120,15 @@ fn refusal(cluster: &Cluster, claim: &Object, class: &Object) -> Option<Refusal>
     if provisioner == NO_PROVISIONER {
         return None;
     }
-    if !drivers::exists(&cluster.model, provisioner) {
+    let Some(provisioner) = drivers::implementation(cluster, provisioner) else {
         return Some(Refusal::Absent);
-    }
+    };
     let creates_directories =
         || platforms::source_template(provisioner).is_some() && !drivers::is_in_tree(provisioner);
     if claim.is_block() && creates_directories() {
         return Some(Refusal::Block);
     }
-    node_local_error(claim, class)
+    node_local_error(provisioner, claim, class)
         .or_else(|| source_error(cluster, claim, class))
         .or_else(|| parameter_error(&cluster.model, class))
         .map(Refusal::Failed)
@@ -159,8 +164,8 @@ fn parameter_error(world: &World, class: &Object) -> Option<String> {
 }
 
 /// Source: `Provision` of the Local Path Provisioner and of OpenEBS Hostpath.
-fn node_local_error(claim: &Object, class: &Object) -> Option<String> {
-    let limit = platforms::node_local_modes(class.provisioner())?;
+fn node_local_error(provisioner: &str, claim: &Object, class: &Object) -> Option<String> {
+    let limit = platforms::node_local_modes(provisioner)?;
     let modes = claim.items("/spec/accessModes");
     if claim.selector().is_object() {
         Some("claim.Spec.Selector is not supported".into())
@@ -201,9 +206,12 @@ fn rejected_parameter<'c>(world: &World, class: &'c Object) -> Option<&'c str> {
 }
 
 /// Turns a new PV as the model prints it into the one that its provisioner would create.
-pub(super) fn complete_volume(store: &Store, mut volume: Value) -> Value {
+pub(super) fn complete_volume(cluster: &Cluster, mut volume: Value) -> Value {
     let name = volume.name().to_owned();
-    let class = store.class_of(&volume).map_or(&Value::Null, |class| class);
+    let class = cluster
+        .store
+        .class_of(&volume)
+        .map_or(&Value::Null, |class| class);
     // The model has a driver of its own for regional disks.
     let provisioner = match class {
         Value::Null => volume.csi_driver().unwrap_or_default().to_owned(),
@@ -227,7 +235,9 @@ pub(super) fn complete_volume(store: &Store, mut volume: Value) -> Value {
         let attributes = json!({"ip": FILESTORE_ADDRESS, "volume": name});
         volume.set(volume::CSI_ATTRIBUTES, attributes);
     }
-    volume.set(volume::CSI_DRIVER, provisioner);
-    platforms::replace_source(&mut volume, &name);
+    volume.set(volume::CSI_DRIVER, provisioner.as_str());
+    if let Some(provisioner) = drivers::implementation(cluster, &provisioner) {
+        platforms::replace_source(&mut volume, &name, provisioner);
+    }
     volume
 }

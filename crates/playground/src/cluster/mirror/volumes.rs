@@ -68,7 +68,7 @@ fn provision(
     claim: Option<&Object>,
 ) -> Object {
     let key = Kind::VOLUME.key("", printed.name());
-    let manifest = provisioner::complete_volume(&cluster.store, printed);
+    let manifest = provisioner::complete_volume(cluster, printed);
     let object = cluster.add(&key, manifest);
     add_storage(cluster, id, &object, claim);
     cluster.runtime.create_directory(&cluster.model, id);
