@@ -150,6 +150,22 @@ impl Inode {
         files
     }
 
+    /// Returns whether two trees have the same paths, with the same types, modes and link targets.
+    pub(crate) fn has_same_paths(&self, other: &Inode) -> bool {
+        let is_same = |((name, inode), (other_name, other)): ((_, &Inode), _)| {
+            name == other_name && inode.has_same_paths(other)
+        };
+        self.mode == other.mode
+            && match (&self.content, &other.content) {
+                (Content::File(_), Content::File(_)) => true,
+                (Content::Directory(own), Content::Directory(other)) => {
+                    Rc::ptr_eq(own, other)
+                        || (own.len() == other.len() && own.iter().zip(&**other).all(is_same))
+                }
+                (own, other) => own == other,
+            }
+    }
+
     pub(crate) fn entry(&self, name: &str) -> Option<&Inode> {
         match &self.content {
             Content::Directory(entries) => entries.get(name),

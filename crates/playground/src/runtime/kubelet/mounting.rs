@@ -1,7 +1,8 @@
 //! Mounts the volumes of a pod, reports each that fails, and retries them.
 //!
-//! A real kubelet retries a mount about every two minutes. This one retries whenever the store or a
-//! file on a node has changed, so a pod that is stuck for good gives the clock nothing to wait for.
+//! A real kubelet retries a mount about every two minutes. This one retries whenever the store has
+//! changed, or a path on a node has appeared or gone. A pod that is stuck for good therefore gives
+//! the clock nothing to wait for, and writing to an existing file causes no retry.
 //!
 //! Source: Kubernetes v1.34 `mountOrAttachVolumes` in `pkg/kubelet/volumemanager/reconciler`.
 
@@ -43,7 +44,7 @@ impl Runtime {
         let mounts = || self.node_mounts.values().flatten();
         if let Some(last) = &self.last_retry
             && last.store_version == store.version
-            && last.files.is_current(&self.disks, mounts())
+            && last.files.has_same_paths(&self.disks, mounts())
         {
             return;
         }
