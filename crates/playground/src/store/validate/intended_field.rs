@@ -69,10 +69,9 @@ impl<'a> Place<'a> {
                 Value::Null | Value::Array(_) | Value::Object(_)
             )
         };
-        let is_allowed = |text: &str| field.values.is_empty() || field.values.contains(&text);
         (self.values.is_empty() || self.values.iter().any(is_free))
             && has_type(value, field.ty)
-            && value.as_str().is_none_or(is_allowed)
+            && is_allowed(field, value)
     }
 
     /// Returns the fields that the manifest does not set here.
@@ -80,6 +79,12 @@ impl<'a> Place<'a> {
         let is_unset = |name: &str| self.values.iter().all(|value| value[name].is_null());
         self.ty.fields().filter(move |(name, _)| is_unset(name))
     }
+}
+
+/// Returns false for a string that is not among the values of an enumeration.
+fn is_allowed(field: &Field, value: &Value) -> bool {
+    let is_listed = |text| field.values.contains(&text);
+    field.values.is_empty() || value.as_str().is_none_or(is_listed)
 }
 
 /// Returns the structs from the root down to the one at a path such as `spec.volumes[0].secret`.
@@ -105,7 +110,9 @@ fn ancestors<'a>(root: Type, manifest: &'a Value, path: &str) -> Option<Vec<Plac
 fn misspelled(parent: &Place<'_>, unknown: &UnknownField) -> Option<&'static str> {
     let word = unknown.name.to_ascii_lowercase();
     // With another first letter, a short name is another word: `efs` is no typo of `nfs`.
-    let names = parent.unset_fields().map(|(name, _)| name);
+    let names = parent
+        .unset_fields()
+        .filter_map(|(name, field)| is_allowed(field, &unknown.value).then_some(name));
     nearest(
         &word,
         names.filter(|name| word.len() > 4 || word.get(..1) == name.get(..1)),
@@ -118,7 +125,19 @@ fn misplaced(ancestors: &[Place<'_>], unknown: &UnknownField) -> Option<String> 
     let name = unknown.name.as_str();
     let owners = owners(ancestors, name);
     let origin = &ancestors.last()?.path;
-    let candidates = owners.iter().filter_map(|owner| {
+    // The command of a probe or a hook is not that of its container.
+    let is_in_handler = |place: &Place<'_>| matches!(place.ty.0, "Probe" | "Lifecycle");
+    if matches!(name, "command" | "args") && ancestors.iter().any(is_in_handler) {
+        let has_exec = name == "command" && ancestors.last()?.ty.field("exec").is_some();
+        return has_exec.then(|| origin.join(".") + ".exec.command");
+    }
+    // A field that a struct just below has is not meant for one further out.
+    let is_below = |owner: &Place<'_>| owner.path.starts_with(origin);
+    let stays_inside = owners
+        .iter()
+        .any(|owner| is_below(owner) && owner.path.len() == origin.len() + 1);
+    let owners_in_reach = owners.iter().filter(|it| is_below(it) || !stays_inside);
+    let candidates = owners_in_reach.filter_map(|owner| {
         let shared = origin
             .iter()
             .zip(&owner.path)
@@ -177,8 +196,10 @@ fn misnamed(parent: &Place<'_>, unknown: &UnknownField) -> Option<&'static str> 
             Some(qualifier) => is_likely || [own_name, "match"].contains(&qualifier),
             None => is_likely && name.strip_suffix("Name") == Some(word),
         };
+        // The extra word must say what the struct is: the `name` of a mount is no `claimName`.
+        let is_own = |extra: &str| own_name.to_lowercase().contains(&extra.to_lowercase());
         let is_lengthened =
-            *name == "name" && qualifier(word, name).is_some() && own_name != "metadata";
+            *name == "name" && qualifier(word, name).is_some_and(is_own) && own_name != "metadata";
         (is_shortened || is_lengthened) && parent.accepts(name, field, &unknown.value)
     });
     only_best(

@@ -6,6 +6,9 @@
 - [Pod, {spec: {containers: [{name: c, volumeMounts: [{name: v, mountpath: /v}]}]}}, mountPath]
 - [Pod, {spec: {container: [{name: c}]}}, containers]
 - [Pod, {spec: {volumes: [{name: v, efs: {}}]}}, null]
+- [PersistentVolume, {spec: {hostPath: {path: /a, typ: Directory}}}, type]
+- [PersistentVolume, {spec: {hostPath: {path: /a, fsType: ext4}}}, null]
+- [Pod, {spec: {volumes: [{name: v, hostPath: {path: /a, fsType: ext4}}]}}, null]
 
 # Names that lack a word, or have one too many.
 - [Pod, {spec: {volumes: [{name: v, secret: {name: s}}]}}, secretName]
@@ -19,6 +22,10 @@
 - [Deployment, {spec: {selector: {labels: {a: b}}}}, matchLabels]
 - [PersistentVolumeClaim, {spec: {storageClass: fast}}, storageClassName]
 - [PersistentVolume, {spec: {reclaimPolicy: Retain}}, persistentVolumeReclaimPolicy]
+- [Pod, {spec: {containers: [{name: c, volumeMounts: [{volumeName: v}]}]}}, name]
+- [Pod, {spec: {containers: [{name: c, volumeMounts: [{claimName: d}]}]}}, null]
+- [Pod, {spec: {containers: [{name: c, volumeMounts: [{secretName: s}]}]}}, null]
+- [Pod, {spec: {volumes: [{configMap: {secretName: s}}]}}, null]
 
 # Fields in the wrong place.
 - [Deployment, {strategy: {type: Recreate}}, spec.strategy]
@@ -36,6 +43,8 @@
 - [PersistentVolume, {spec: {nfs: {mountOptions: [hard]}}}, spec.mountOptions]
 - [StatefulSet, {spec: {template: {spec: {volumeClaimTemplates: []}}}}, spec.volumeClaimTemplates]
 - [StorageClass, {metadata: {provisioner: a}}, provisioner]
+- [Pod, {spec: {containers: [{name: c, livenessProbe: {command: [ls]}}]}}, spec.containers.livenessProbe.exec.command]
+- [Pod, {spec: {containers: [{name: c, lifecycle: {preStop: {command: [ls]}}}]}}, spec.containers.lifecycle.preStop.exec.command]
 
 # Fields that have only their name in common with another.
 - [Pod, {spec: {volumes: [{name: v, hostPath: {name: h}}]}}, null]
@@ -52,3 +61,6 @@
 - [PersistentVolumeClaim, {spec: {mode: ReadWriteOnce}}, null]
 - [PersistentVolume, {spec: {name: data}}, null]
 - [Service, {spec: {name: web}}, null]
+- [Pod, {spec: {containers: [{name: c, livenessProbe: {exec: {command: [ls], args: [/v]}}}]}}, null]
+- [Pod, {spec: {containers: [{name: c, lifecycle: {command: [ls]}}]}}, null]
+- [Pod, {spec: {containers: [{name: c, env: [{valueFrom: {name: m}}]}]}}, null]
