@@ -154,6 +154,10 @@ fn driver_note(cluster: &Cluster, object: &Object) -> Option<Text> {
     };
     let is_class = object.key.kind == Kind::CLASS;
     match drivers::implementation(cluster, driver) {
+        Some(known) if is_class && platforms::is_static_only(known) => Some(localized!(
+            "{driver} はボリュームを作成しない。既存のバケットの PV が必要だ。",
+            "{driver} creates no volumes. It needs a PV for an existing bucket."
+        )),
         Some(known) if known == driver => {
             (driver.contains('/') && driver != NO_PROVISIONER).then(|| provisioner_note(driver))
         }

@@ -13,12 +13,15 @@ use crate::objects::{ClaimExt, ClassExt, ResourceExt};
 use crate::runtime::{NOT_BOUND, claim_error, unprocessed};
 use crate::store::{Key, Kind, Notice, Object, Store};
 use std::collections::BTreeMap;
-use tsunagu_model::cluster::{Operation, PodId, VolumeId};
+use tsunagu_model::cluster::{Event, EventKind, Operation, PodId, VolumeId};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 
 /// How long the attach/detach controller waits for an external-attacher.
 const ATTACH_TIMEOUT: Millis = Millis::minutes(2);
+
+/// How long the scheduler waits for the PVCs of a pod to be provisioned: `bindTimeoutSeconds`.
+const BIND_TIMEOUT: Millis = Millis::minutes(10);
 
 /// A pod that has a node, and has not started.
 struct ScheduledPod<'a> {
@@ -39,6 +42,9 @@ pub(super) fn sync(cluster: &mut Cluster) {
         };
         let Some((node, scheduled_at)) = pod.node else {
             let is_unschedulable = !pod.unschedulable.is_empty();
+            if pod.selected_node.is_some() {
+                report_bind_timeout(cluster, object, id);
+            }
             hold_scheduling(cluster, object, id);
             if is_unschedulable {
                 report_delayed_binding(&mut cluster.store, object);
@@ -72,6 +78,22 @@ fn hold_scheduling(cluster: &mut Cluster, pod: &Object, id: PodId) {
     if let Some((_, error)) = foreign {
         let nodes = cluster.store.list(Kind::NODE).count();
         let message = format!("0/{nodes} nodes are available: {error}. not found");
+        let notice = Notice::warning("default-scheduler", "FailedScheduling", message);
+        cluster.store.record_once(&pod.key, notice);
+    }
+}
+
+/// Records the scheduler's event once it has waited too long for the volumes on the selected node.
+///
+/// Source: `BindPodVolumes` in `pkg/scheduler/framework/plugins/volumebinding`.
+fn report_bind_timeout(cluster: &mut Cluster, pod: &Object, id: PodId) {
+    let is_selection =
+        |event: &&Event| event.kind == EventKind::NodeSelected && event.refs.pod == Some(id);
+    let selected_at = cluster.events().rfind(is_selection).map(|event| event.at);
+    let now = cluster.model.now();
+    if selected_at.is_some_and(|time| cluster.manager.memory.is_due(time + BIND_TIMEOUT, now)) {
+        let message =
+            "running PreBind plugin \"VolumeBinding\": binding volumes: context deadline exceeded";
         let notice = Notice::warning("default-scheduler", "FailedScheduling", message);
         cluster.store.record_once(&pod.key, notice);
     }

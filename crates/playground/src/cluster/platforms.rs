@@ -34,6 +34,7 @@ struct Platforms {
     attach_limits: BTreeMap<String, u32>,
     rounds_up: DriverPattern,
     uses_smb: DriverPattern,
+    static_only: DriverPattern,
     node_local: BTreeMap<String, AccessModeLimit>,
     sources: Vec<(DriverPattern, Value)>,
 }
@@ -277,6 +278,11 @@ pub(super) fn standard_label<'a>(driver: &str, key: &'a str) -> &'a str {
         Some([own, standard]) if own == key => standard,
         _ => key,
     }
+}
+
+/// Returns whether a driver mounts volumes, but has no provisioner.
+pub(super) fn is_static_only(driver: &str) -> bool {
+    PLATFORMS.static_only.matches(driver)
 }
 
 /// Returns the access modes of a provisioner that creates a directory on the selected node, or

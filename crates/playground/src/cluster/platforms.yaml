@@ -109,6 +109,9 @@ roundsUp: \bebs\b|gce-pd|gke|azure|cinder|hetzner|alibaba|digitalocean|linode|or
 # A regular expression for the provisioners whose volumes are SMB shares by default.
 usesSmb: file\.csi\.azure|azure-file|smb\.csi
 
+# A regular expression for the drivers that only mount existing buckets.
+staticOnly: ^(s3\.csi\.aws|gcsfuse)\.
+
 # The provisioners that create a directory on the node that the scheduler has selected. Each accepts
 # only these access modes, and fails with this error otherwise.
 nodeLocal:

@@ -120,7 +120,8 @@ fn refusal(cluster: &Cluster, claim: &Object, class: &Object) -> Option<Refusal>
     if provisioner == NO_PROVISIONER {
         return None;
     }
-    let Some(provisioner) = drivers::implementation(cluster, provisioner) else {
+    let known = drivers::implementation(cluster, provisioner);
+    let Some(provisioner) = known.filter(|name| !platforms::is_static_only(name)) else {
         return Some(Refusal::Absent);
     };
     let creates_directories =

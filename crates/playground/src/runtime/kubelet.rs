@@ -238,6 +238,8 @@ impl<'a> PodSync<'a> {
             self.begin_termination();
             self.enforce_limits();
             self.sync_containers();
+        } else {
+            self.enforce_limits();
         }
 
         let commands = self.commands_for_model();

@@ -72,6 +72,15 @@ fn volume_directory(pod: &Object, plugin: &str, name: &str) -> String {
     )
 }
 
+/// Returns the volumes of a pod that one of its containers uses.
+fn used_volumes(pod: &Object) -> impl Iterator<Item = &Value> {
+    pod.spec().volumes().iter().filter(|volume| {
+        let containers = pod.spec().all_containers();
+        let mut uses = containers.flat_map(ContainerExt::volume_uses);
+        uses.any(|entry| entry["name"] == volume["name"])
+    })
+}
+
 impl Runtime {
     /// Mounts the volumes that a pod's containers use, or refreshes those that come from the API.
     /// Returns the messages about all that fail. A volume that cannot be refreshed stays as it was.
@@ -84,13 +93,13 @@ impl Runtime {
         }
         let (mounted, errors) = self.mount_each(store, world, id, false);
         if let Some(sandbox) = self.sandboxes.get_mut(&id).map(Rc::make_mut) {
-            match &mut sandbox.volumes {
-                Some(volumes) => volumes.extend(mounted),
-                None if errors.is_empty() => {
-                    sandbox.volumes = Some(mounted);
-                    sandbox.early_volumes.clear();
-                }
-                None => sandbox.early_volumes.extend(mounted),
+            let volumes = sandbox.volumes.as_mut();
+            let volumes = volumes.unwrap_or(&mut sandbox.early_volumes);
+            volumes.extend(mounted);
+            let is_complete =
+                used_volumes(&sandbox.pod).all(|volume| volumes.contains_key(volume.text("/name")));
+            if is_complete && sandbox.volumes.is_none() {
+                sandbox.volumes = Some(std::mem::take(&mut sandbox.early_volumes));
             }
         }
         errors
@@ -120,12 +129,8 @@ impl Runtime {
         let pod = &sandbox.pod;
         let before = sandbox.volumes.as_ref().unwrap_or(&sandbox.early_volumes);
         let (mut mounted, mut failures) = (BTreeMap::new(), Vec::new());
-        for volume in pod.spec().volumes() {
+        for volume in used_volumes(pod) {
             let name = volume.text("/name");
-            let mut uses = pod
-                .spec()
-                .all_containers()
-                .flat_map(ContainerExt::volume_uses);
             let mounter = Mounter {
                 runtime: self,
                 store,
@@ -135,7 +140,7 @@ impl Runtime {
                 name: name.into(),
                 is_trial,
             };
-            if !uses.any(|entry| entry["name"] == name) || (is_trial && !mounter.is_ready(volume)) {
+            if is_trial && !mounter.is_ready(volume) {
                 continue;
             }
             let result = match before.get(name) {

@@ -11,7 +11,6 @@ use crate::json::JsonExt;
 use crate::objects::values::{bytes, duration, quantity};
 use crate::objects::{PodSpecExt, ResourceExt};
 use crate::runtime::Runtime;
-use crate::runtime::container::KILLED;
 use crate::runtime::volumes::Backing;
 use tsunagu_model::cluster::{PodId, Quantity};
 
@@ -43,8 +42,7 @@ impl PodSync<'_> {
         self.sandbox_mut().failure = Some(failure);
         self.sandbox_mut().is_stopping = true;
         for index in 0..self.containers().len() {
-            self.stop_server(index);
-            self.end_container(index, KILLED);
+            self.shut_down_container(index);
         }
     }
 

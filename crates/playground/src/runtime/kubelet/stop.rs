@@ -145,7 +145,8 @@ impl PodSync<'_> {
         }
     }
 
-    fn shut_down_container(&mut self, index: usize) {
+    /// Ends a container without waiting for it.
+    pub(super) fn shut_down_container(&mut self, index: usize) {
         if self.node().is_some_and(|node| node.powered) {
             self.stop_server(index);
         }
