@@ -308,6 +308,17 @@ mod tests {
     }
 
     #[test]
+    fn deleting_a_pending_pod_is_not_blamed_for_an_earlier_loss() {
+        let summary = |actions: &[UserAction]| {
+            let (world, last) = (replay(actions), actions.last().copied());
+            text::verdict(&world, last, tsunagu_i18n::Lang::En).summary
+        };
+        assert!(summary(&[ToggleClaim, TogglePod]).contains("was deleted too"));
+        let later = [&RELEASE[..], &[TogglePod, TogglePolicy, TogglePod]].concat();
+        assert!(summary(&later).starts_with("pv-1 is gone"));
+    }
+
+    #[test]
     fn delete_on_a_released_pv_deletes_the_data() {
         let actions = [&RELEASE[..], &[TogglePolicy]].concat();
         assert_eq!(location(&actions), DataLocation::Deleted);

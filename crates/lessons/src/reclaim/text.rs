@@ -225,6 +225,8 @@ fn verdict_texts(world: &World, last: Option<UserAction>) -> VerdictTexts {
         return terminating;
     }
 
+    let removed_pending_pod = last == Some(UserAction::TogglePod)
+        && (world.pods().last()).is_some_and(|(_, pod)| pod.node.is_none());
     match location {
         _ if has_pod && !has_claim && last == Some(UserAction::TogglePod) => {
             VerdictTexts::plain(Summary::PodPending, Reason::PodPending)
@@ -239,8 +241,8 @@ fn verdict_texts(world: &World, last: Option<UserAction>) -> VerdictTexts {
         DataLocation::Deleted if has_claim => {
             VerdictTexts::danger(Summary::Recreated, Reason::Lost)
         }
-        // The PVC that has just gone may have had another PV.
-        DataLocation::Deleted if world.volumes().count() > 1 => {
+        // What has just gone may be a PVC that had another PV, or a pod that never had a PVC.
+        DataLocation::Deleted if world.volumes().count() > 1 || removed_pending_pod => {
             VerdictTexts::danger(Summary::TooLate, Reason::Deleted)
         }
         DataLocation::Deleted => VerdictTexts::danger(Summary::Deleted, Reason::Deleted),
