@@ -170,16 +170,15 @@ fn driver_note(cluster: &Cluster, object: &Object) -> Option<Text> {
 }
 
 fn absent_driver_note(name: &str, is_class: bool) -> Text {
-    let looks_like_csi = name.contains('.') && !name.contains('/');
     if drivers::is_in_tree(name) {
         localized!(
             "Kubernetes 自体は {name} でボリュームを作成できない。disk.csi.example は使える。",
             "Kubernetes itself cannot provision volumes with {name}. You can use disk.csi.example."
         )
-    } else if is_class && !looks_like_csi {
+    } else if is_class {
         localized!(
-            "{name} は、それを PROVISIONER_NAME に指定したワークロードができるまでこのクラスターで動かないため、ボリュームを作成しない。share.csi.example は使える。",
-            "{name} does not run in this cluster until a workload has it as its PROVISIONER_NAME, so it creates no volumes. You can use share.csi.example."
+            "{name} は、ワークロードが PROVISIONER_NAME などで宣言しない限り、このクラスターでは動かない。disk.csi.example と share.csi.example は使える。",
+            "{name} does not run in this cluster unless a workload declares it, as with PROVISIONER_NAME. You can use disk.csi.example or share.csi.example."
         )
     } else {
         localized!(
