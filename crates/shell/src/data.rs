@@ -82,6 +82,9 @@ impl Data {
 
     /// Appends other data.
     pub fn append(&mut self, other: &Data) {
+        if self.is_empty() {
+            return self.clone_from(other);
+        }
         for extent in &other.extents {
             match extent {
                 Extent::Bytes(bytes) => self.push(bytes),

@@ -52,6 +52,28 @@ impl<'a> Copies<'a> {
             || self.0.iter().any(|file| file.is_backup(name, original))
     }
 
+    /// Returns the first of these names and contents that has no copy. Short files are often equal,
+    /// such as two counters, so each needs a copy of its own, unless `cp` made one from the other.
+    pub(super) fn first_missing<'n, 'd>(
+        mut self,
+        mut files: impl Iterator<Item = (&'n str, &'d Data)>,
+    ) -> Option<(&'n str, &'d Data)> {
+        let mut matched: Vec<&Data> = Vec::new();
+        files.find(|&(name, original)| {
+            if (1..DISTINCTIVE_BYTES).contains(&original.len()) {
+                if matched.iter().any(|it| it.shares_memory_with(original)) {
+                    return false;
+                }
+                if let Some(index) = self.0.iter().position(|it| it.is_copy(name, original)) {
+                    self.0.swap_remove(index);
+                    matched.push(original);
+                    return false;
+                }
+            }
+            !self.has(name, original)
+        })
+    }
+
     /// Returns whether any file has the contents of `original` somewhere in it. That is enough for
     /// the data of a challenge, where a false loss would deny a solution that the checks accept.
     pub(super) fn has_contents(&self, original: &Data) -> bool {
@@ -90,17 +112,24 @@ impl Candidate<'_> {
 
     /// Returns whether it is the same file, which may have been either renamed or appended to. An
     /// empty file has only its name to be recognized by. A short one can equal another by chance, so
-    /// a renamed copy must be the reader's, or have been made by `cp`.
+    /// a renamed copy must be the reader's or have been made by `cp`, and a longer copy must continue
+    /// on a new line.
     fn is_copy(&self, name: &str, original: &Data) -> bool {
         let has_same_size = self.data.len() == original.len();
         if original.is_empty() {
             return has_same_size && self.is_named(name);
         }
-        let is_renamed = has_same_size
-            && (original.len() >= DISTINCTIVE_BYTES
+        let is_distinctive = original.len() >= DISTINCTIVE_BYTES;
+        let is_related = if has_same_size {
+            is_distinctive
+                || self.is_named(name)
                 || self.is_on_workstation
-                || self.data.shares_memory_with(original));
-        (is_renamed || self.is_named(name)) && starts_with(self.data, original)
+                || self.data.shares_memory_with(original)
+        } else {
+            self.is_named(name)
+                && (is_distinctive || original.text().is_ok_and(|it| it.ends_with('\n')))
+        };
+        is_related && starts_with(self.data, original)
     }
 
     /// Returns whether it is a tar archive or a file of the reader's that has `original` in it.

@@ -8,11 +8,14 @@ use std::cmp::Reverse;
 use tsunagu_databases::has_rows;
 use tsunagu_shell::{Data, Inode};
 
+/// The files that mark the data directory of PostgreSQL, and that of MySQL or MariaDB.
+const SERVER_MARKERS: [&str; 2] = ["PG_VERSION", "ibdata1"];
+
 /// Returns the name and the contents of the file that best represents a directory tree: the largest
 /// table of a database, or else the largest file.
 #[must_use]
 pub fn main_file(root: &Inode) -> Option<(String, &Data)> {
-    valuable_files(root).next()
+    main_files(root).next()
 }
 
 /// Returns the contents of the files with this name on all volumes, snapshots, nodes and
@@ -40,8 +43,8 @@ pub(super) fn files_named<'a>(root: Option<&'a Inode>, name: &str) -> Vec<&'a Da
 }
 
 /// Returns the files below a directory with their names, largest first. If some of them are database
-/// tables, only tables are returned, because the other files are the server's internals.
-pub(crate) fn valuable_files(root: &Inode) -> impl Iterator<Item = (String, &Data)> {
+/// tables, only tables are returned, because they best represent the directory.
+pub(crate) fn main_files(root: &Inode) -> impl Iterator<Item = (String, &Data)> {
     let mut files = root.files();
     if files.iter().any(|(_, file)| has_rows(file)) {
         files.retain(|(_, file)| has_rows(file));
@@ -50,6 +53,19 @@ pub(crate) fn valuable_files(root: &Inode) -> impl Iterator<Item = (String, &Dat
     files
         .into_iter()
         .map(|(path, file)| (file_name(&path).into(), file))
+}
+
+/// Leaves only the tables in the data directory of a database server, which rewrites its other
+/// files as it runs. Each file is a path and its contents.
+pub(crate) fn without_server_internals(mut files: Vec<(String, &Data)>) -> Vec<(String, &Data)> {
+    let directories = Vec::from_iter(files.iter().filter_map(|(path, _)| {
+        let marker = SERVER_MARKERS.iter().find(|it| **it == file_name(path))?;
+        path.strip_suffix(marker).map(String::from)
+    }));
+    files.retain(|(path, file)| {
+        has_rows(file) || !directories.iter().any(|it| path.starts_with(it))
+    });
+    files
 }
 
 /// Returns whether `text` contains the entire contents of `file`.

@@ -2,9 +2,10 @@
 //! `data`. In free play, it covers any file whose PV or snapshot has been destroyed.
 
 use super::copies::Copies;
-use super::data::{files_named, main_file, originals, valuable_files};
+use super::data::{file_name, files_named, main_file, originals, without_server_internals};
 use crate::cluster::Cluster;
 use crate::limits;
+use std::cmp::Reverse;
 use tsunagu_databases::has_rows;
 use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{Damage, Volume, VolumeId, VolumePhase};
@@ -115,16 +116,20 @@ fn snapshot_loss(before: &Cluster, now: &Cluster) -> Option<Text> {
     Some(describe(now, &name, file, None))
 }
 
-/// Returns the first of the [`valuable_files`] below a directory of which a cluster has no copy.
+/// Returns a file below a directory of which a cluster has no copy: a table, or else the largest.
 pub(crate) fn file_without_copy<'a>(
     root: &'a Inode,
     cluster: &Cluster,
 ) -> Option<(String, &'a Data)> {
     // A raw device is a file from the start, even if nobody has written to it.
     let is_raw = root.entries().any(|(_, inode)| inode.is_block_device());
-    let copies = Copies::in_cluster(cluster);
-    let mut files = valuable_files(root).take(limits::COMPARED_FILES);
-    files.find(|(name, file)| !(copies.has(name, file) || (is_raw && file.is_empty())))
+    let mut files = without_server_internals(root.files());
+    files.retain(|(_, file)| !(is_raw && file.is_empty()));
+    files.sort_by_cached_key(|(_, file)| Reverse((has_rows(file), file.len())));
+    files.truncate(limits::COMPARED_FILES);
+    let named = files.iter().map(|(path, file)| (file_name(path), *file));
+    let (name, file) = Copies::in_cluster(cluster).first_missing(named)?;
+    Some((name.into(), file))
 }
 
 /// Says that a file is lost, and what has happened to its PV if it was on one.

@@ -4,7 +4,7 @@
 //! every reader that their work replays differently. `tests/stored` notices that.
 
 use super::Session;
-use crate::challenge::data::valuable_files;
+use crate::challenge::data::main_files;
 use crate::json::JsonExt;
 use crate::objects::meta::ResourceExt;
 use crate::store::Kind;
@@ -47,7 +47,7 @@ impl Session {
 
         let world = cluster.world();
         for (id, volume) in world.volumes().filter(|(id, _)| !cluster.is_destroyed(*id)) {
-            let files = cluster.contents(id).into_iter().flat_map(valuable_files);
+            let files = cluster.contents(id).into_iter().flat_map(main_files);
             for (name, data) in files.take(limits::LOST_FILES) {
                 lines.push(format!(
                     "File {}:{name} {}",

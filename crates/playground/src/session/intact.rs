@@ -6,15 +6,12 @@
 use super::Session;
 use crate::PodFile;
 use crate::challenge::copies::Copies;
-use crate::challenge::data::file_name;
+use crate::challenge::data::{file_name, without_server_internals};
 use crate::challenge::loss::{directory_nodes, file_without_copy};
 use crate::cluster::Cluster;
 use std::collections::BTreeMap;
 use tsunagu_databases::has_rows;
 use tsunagu_shell::{Data, Inode};
-
-/// The files that mark the data directory of PostgreSQL, and that of MySQL or MariaDB.
-const SERVER_MARKERS: [&str; 2] = ["PG_VERSION", "ibdata1"];
 
 impl Session {
     /// Returns whether everything that the setup, the reader or a pod has written still exists. This
@@ -73,17 +70,4 @@ fn written_files(cluster: &Cluster) -> impl Iterator<Item = (String, &Data)> {
         .flat_map(without_server_internals)
         .filter(|(_, file)| !file.is_empty())
         .map(|(path, file)| (file_name(&path).into(), file))
-}
-
-/// Leaves only the tables in the data directory of a database server, which rewrites its other
-/// files as it runs. Each file is a path and its contents.
-fn without_server_internals(mut files: Vec<(String, &Data)>) -> Vec<(String, &Data)> {
-    let directories = Vec::from_iter(files.iter().filter_map(|(path, _)| {
-        let marker = SERVER_MARKERS.iter().find(|it| **it == file_name(path))?;
-        path.strip_suffix(marker).map(String::from)
-    }));
-    files.retain(|(path, file)| {
-        has_rows(file) || !directories.iter().any(|it| path.starts_with(it))
-    });
-    files
 }

@@ -34,6 +34,9 @@ fn a_file_is_lost_with_its_pv_unless_it_has_a_real_copy() {
     let concatenation = "k exec db-1 -- cat /etc/hostname /data/a > backup";
     let many = "for i in $(seq 25); do seq 100 > f$i; done";
     let many_and_key = &format!("{many}; echo secret > key");
+    let one_counter = "mkdir x; echo 100 > x/a";
+    let two_counters = &format!("{one_counter}; mkdir y; echo 100 > y/a");
+    let counter_and_clone = &format!("{one_counter}; cp -r x y");
     // The PV of db-1 is deleted, and that of db-0 stays.
     for (on_deleted, on_other, backup, is_lost) in [
         ("true", "true", "true", false),
@@ -54,6 +57,12 @@ fn a_file_is_lost_with_its_pv_unless_it_has_a_real_copy() {
         ("echo hello > a", "echo hello > b", "true", true),
         ("echo hello > a", "echo hello > a", "true", false),
         ("echo node-a > a", "true", "true", true),
+        ("echo 1 > a", "seq 100 > a", "true", false),
+        ("printf 1 > a", "printf 100 > a", "true", true),
+        (two_counters, one_counter, "true", true),
+        (two_counters, two_counters, "true", false),
+        (two_counters, "true", archive, false),
+        (counter_and_clone, one_counter, "true", false),
         ("echo hello > a", "true", "k cp db-1:/data/a saved", false),
         (
             "echo hello > a",
@@ -77,6 +86,49 @@ fn a_file_is_lost_with_its_pv_unless_it_has_a_real_copy() {
         run(&mut session, &lines);
         assert_eq!(session.progress().loss.is_some(), is_lost, "{lines:?}");
     }
+}
+
+/// Starts pod p of PostgreSQL with PVC a at /a and PVC b at /b, runs lines, and deletes PVC a.
+fn loss_with_the_first_of_two_disks(lines: &[&str]) -> Option<String> {
+    let claim = |name: &str| {
+        format!(
+            "---\n{{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: {name}}}, spec: {{\
+            accessModes: [ReadWriteOnce], resources: {{requests: {{storage: 1Gi}}}}}}}}\n"
+        )
+    };
+    let pod = "---\n{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {\
+        containers: [{name: c, image: postgres:16, \
+        env: [{name: POSTGRES_PASSWORD, value: x}, {name: PGDATA, value: /a/pg}], \
+        volumeMounts: [{name: a, mountPath: /a}, {name: b, mountPath: /b}]}], \
+        volumes: [{name: a, persistentVolumeClaim: {claimName: a}}, \
+        {name: b, persistentVolumeClaim: {claimName: b}}]}}";
+    let (a, b) = (claim("a"), claim("b"));
+    let mut session = start("empty");
+    let apply = format!("echo '{a}{b}{pod}' | k apply -f -; sleep 1m");
+    run(&mut session, &[&apply]);
+    run(&mut session, lines);
+    run(&mut session, &["k delete pod p; k delete pvc a"]);
+    session.progress().loss.clone()
+}
+
+#[test]
+fn a_short_file_survives_in_a_renamed_copy() {
+    let write = "k exec p -- sh -c 'echo hello > /a/note'";
+    assert!(loss_with_the_first_of_two_disks(&[write]).is_some());
+    for copy in ["cp /a/note /b/saved", "sh -c 'cat /a/note > /b/saved'"] {
+        let copy = format!("k exec p -- {copy}");
+        assert_eq!(loss_with_the_first_of_two_disks(&[write, &copy]), None);
+    }
+}
+
+#[test]
+fn a_copy_of_a_database_does_not_save_the_files_beside_it() {
+    let table = "k exec p -- psql -U postgres -c 'create table t(a int); insert into t values (1)'";
+    let backup = "k cp p:/a/pg backup";
+    assert_eq!(loss_with_the_first_of_two_disks(&[table, backup]), None);
+    let upload = "k exec p -- sh -c 'seq 100 > /a/upload'";
+    let loss = loss_with_the_first_of_two_disks(&[table, upload, backup]);
+    assert!(loss.is_some_and(|it| it.ends_with("and upload with it.")));
 }
 
 #[test]
