@@ -18,7 +18,6 @@ pub use failures::FailurePicture;
 
 use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_props};
 use crate::terminal::prompted;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::Verdict;
@@ -73,7 +72,7 @@ struct Quorum {
     previous: Option<PreviousPlacement>,
     /// The failed domains of the placements that the reader has just switched through, by name. They
     /// are kept even if a placement lacks them, until any other action. A permalink omits them.
-    failures: BTreeSet<String>,
+    failures: Vec<String>,
     /// The placements in which the reader has already caused a failure.
     tried: Vec<Preset>,
 }
@@ -83,7 +82,7 @@ impl Quorum {
         Quorum {
             timeline: Plan::from_preset(Preset::TwoSites).replay([]),
             previous: None,
-            failures: BTreeSet::new(),
+            failures: Vec::new(),
             tried: Vec::new(),
         }
     }
@@ -109,10 +108,11 @@ impl Quorum {
     }
 
     /// Returns the names of the domains that fail in another placement, if the reader chooses one.
-    fn carried_failures(&self) -> BTreeSet<String> {
+    fn carried_failures(&self) -> Vec<String> {
         let (placement, failed) = (self.world().placement(), self.world().failed().iter());
         let names = failed.filter_map(|id| Some(placement.domain(id)?.name.to_string()));
-        names.chain(self.failures.iter().cloned()).collect()
+        let new = names.filter(|name| !self.failures.contains(name));
+        self.failures.iter().cloned().chain(new).collect()
     }
 
     fn choose(&mut self, preset: Preset) {
@@ -167,7 +167,7 @@ impl State for Quorum {
         let mut state = Quorum {
             timeline: plan.replay([]),
             previous,
-            failures: BTreeSet::new(),
+            failures: Vec::new(),
             tried: self.tried.clone(),
         };
         state.mark_tried(previous.map(|previous| previous.preset));
