@@ -42,6 +42,7 @@ async function addedBytes(page, figure) {
   filesWithoutFigure ??= (await requestedFiles(page)).map(file => readFileSync(file));
   const files = await requestedFiles(page, figure);
   const named = prefix => files.filter(file => basename(file).startsWith(prefix));
+  assert.deepEqual(named('inter-italic'), [], "a figure does not need the host's italic font");
   // The playground loads its editor on demand, and its engine has a budget of its own.
   const [editor, engine] = [named('editor'), named('engine')];
   const others = files.filter(file => !editor.includes(file) && !engine.includes(file));
