@@ -20,6 +20,7 @@ mod redis;
 mod release;
 mod rows;
 mod server;
+mod server_files;
 mod session;
 mod sql;
 mod startup;
@@ -28,6 +29,7 @@ mod text;
 pub use release::{Product, Release};
 pub use rows::{has_rows, last_rows};
 pub use server::Server;
+pub use server_files::without_server_files;
 
 use jiff::civil::DateTime;
 use tsunagu_i18n::Text;

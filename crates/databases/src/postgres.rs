@@ -28,8 +28,12 @@ use tsunagu_shell::Call;
 const PORT: u16 = 5432;
 /// The directory of the Unix socket.
 const SOCKETS: &str = "/var/run/postgresql";
+pub(crate) const ACCESS_FILE: &str = "pg_hba.conf";
+pub(crate) const CONFIGURATION_FILE: &str = "postgresql.conf";
+pub(crate) const LOCK_FILE: &str = "postmaster.pid";
+pub(crate) const VERSION_FILE: &str = "PG_VERSION";
 /// The one file of the write-ahead log. It stays empty, but the server does not start without it.
-const WAL_SEGMENT: &str = "pg_wal/000000010000000000000001";
+pub(crate) const WAL_SEGMENT: &str = "pg_wal/000000010000000000000001";
 /// The only text of `postgresql.conf` that is simulated.
 const CONFIGURATION: &str = "listen_addresses = '*'\n";
 /// The start of `pg_hba.conf`, up to the method for other machines.

@@ -5,7 +5,7 @@
 //! Not modeled: `POSTGRES_INITDB_ARGS`, `POSTGRES_INITDB_WALDIR`, and most of the script's output.
 
 use super::initdb::{self, NewCluster};
-use super::{PORT, SOCKETS, configure};
+use super::{PORT, SOCKETS, VERSION_FILE, configure};
 use crate::client::parse_port;
 use crate::exit::{Attempt, Exit};
 use crate::gap::Gap;
@@ -81,7 +81,7 @@ fn read_variables(call: &mut Call<'_>, files: &Files<'_>) -> Attempt<NewCluster>
 }
 
 fn has_database(files: &Files<'_>, directory: &str) -> bool {
-    files.stat(&format!("{directory}/PG_VERSION")).is_ok()
+    files.stat(&format!("{directory}/{VERSION_FILE}")).is_ok()
 }
 
 /// Fails without a password, unless the server is to trust everybody.

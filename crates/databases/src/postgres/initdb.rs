@@ -4,7 +4,9 @@
 //!
 //! Not modeled: locales, encodings, and most of the files that it creates.
 
-use super::{ACCESS_RULES, CONFIGURATION, WAL_SEGMENT};
+use super::{
+    ACCESS_FILE, ACCESS_RULES, CONFIGURATION, CONFIGURATION_FILE, VERSION_FILE, WAL_SEGMENT,
+};
 use crate::Server;
 use crate::exit::{Attempt, Exit};
 use crate::release::TEMPLATES;
@@ -37,15 +39,12 @@ pub(super) fn run(
 
     let catalog = new_catalog(server, cluster);
     let others = [
-        ("PG_VERSION", &*format!("{}\n", catalog.series)),
+        (VERSION_FILE, &*format!("{}\n", catalog.series)),
         ("global/", ""),
-        (
-            "pg_hba.conf",
-            &format!("{ACCESS_RULES}{}\n", cluster.method),
-        ),
+        (ACCESS_FILE, &format!("{ACCESS_RULES}{}\n", cluster.method)),
         ("pg_wal/", ""),
         (WAL_SEGMENT, ""),
-        ("postgresql.conf", CONFIGURATION),
+        (CONFIGURATION_FILE, CONFIGURATION),
     ];
     populate(server, files, &catalog, &others, |file, errno| {
         error(&format!("could not write file \"{file}\": {errno}"))

@@ -6,7 +6,10 @@
 //! Not modeled: checkpoints, and recovery other than its line in the log. Every commit is already
 //! in the files of the tables.
 
-use super::{ACCESS_RULES, CONFIGURATION, SOCKETS, WAL_SEGMENT, configure};
+use super::{
+    ACCESS_FILE, ACCESS_RULES, CONFIGURATION, CONFIGURATION_FILE, LOCK_FILE, SOCKETS, VERSION_FILE,
+    WAL_SEGMENT, configure,
+};
 use crate::exit::{Attempt, Exit};
 use crate::gap::Gap;
 use crate::server::Phase;
@@ -14,7 +17,6 @@ use crate::startup::load_catalog;
 use crate::{Host, Release, Server, has_word, read_text};
 use tsunagu_shell::{Call, Errno, Files};
 
-const LOCK_FILE: &str = "postmaster.pid";
 /// How often the server looks at its lock file, in milliseconds.
 const LOCK_CHECK_INTERVAL: u64 = 60_000;
 /// The methods in `pg_hba.conf` that are simulated. All but the first ask for the password.
@@ -102,7 +104,7 @@ pub(crate) fn check_lock_file(server: &mut Server, files: &Files<'_>) {
 
 /// Returns the text of `postgresql.conf`. A data directory that is empty fails here first.
 fn read_configuration(server: &Server, files: &Files<'_>) -> Attempt<String> {
-    let path = server.directory.file("postgresql.conf");
+    let path = server.directory.file(CONFIGURATION_FILE);
     read_text(files, &path).map_err(|errno| {
         let message =
             format!("postgres: could not access the server configuration file \"{path}\": {errno}");
@@ -129,7 +131,7 @@ fn check_data_directory(server: &Server, files: &Files<'_>) -> Result<(), Fatal>
         )));
     }
 
-    let file = server.directory.file("PG_VERSION");
+    let file = server.directory.file(VERSION_FILE);
     let series = read_text(files, &file)
         .map_err(|errno| Fatal(format!("could not open file \"{file}\": {errno}")))?;
     if series.trim() != release.series() {
@@ -165,7 +167,7 @@ fn create_lock_files(server: &Server, files: &mut Files<'_>) -> Result<(), Fatal
 
 /// Returns how other machines authenticate. Any other change to `pg_hba.conf` is not simulated.
 fn read_access_method(server: &Server, files: &Files<'_>) -> Attempt<String> {
-    let rules = read_text(files, &server.directory.file("pg_hba.conf")).unwrap_or_default();
+    let rules = read_text(files, &server.directory.file(ACCESS_FILE)).unwrap_or_default();
     match rules.strip_prefix(ACCESS_RULES).map(str::trim) {
         Some(method) if has_word(METHODS, method) => Ok(method.into()),
         _ => Err(Gap::Configuration("pg_hba.conf").into()),

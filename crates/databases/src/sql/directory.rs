@@ -10,6 +10,8 @@ use crate::{Release, has_word, read_text};
 use tsunagu_shell::Files;
 
 pub(super) const LOST_AND_FOUND: &str = "lost+found";
+pub(crate) const MYSQL_CATALOG: &str = "ibdata1";
+pub(crate) const POSTGRES_CATALOG: &str = "global/pg_control";
 
 /// Where a server keeps its files.
 #[derive(Clone, PartialEq, Eq)]
@@ -29,9 +31,9 @@ impl DataDirectory {
 
     pub(crate) fn catalog_file(&self) -> String {
         if self.release.is_postgres() {
-            self.file("global/pg_control")
+            self.file(POSTGRES_CATALOG)
         } else {
-            self.file("ibdata1")
+            self.file(MYSQL_CATALOG)
         }
     }
 

@@ -8,9 +8,6 @@ use std::cmp::Reverse;
 use tsunagu_databases::has_rows;
 use tsunagu_shell::{Data, Inode};
 
-/// The files that mark the data directory of PostgreSQL, and that of MySQL or MariaDB.
-const SERVER_MARKERS: [&str; 2] = ["PG_VERSION", "ibdata1"];
-
 /// Returns the name and the contents of the file that best represents a directory tree: the largest
 /// table of a database, or else the largest file.
 #[must_use]
@@ -53,19 +50,6 @@ pub(crate) fn main_files(root: &Inode) -> impl Iterator<Item = (String, &Data)> 
     files
         .into_iter()
         .map(|(path, file)| (file_name(&path).into(), file))
-}
-
-/// Leaves only the tables in the data directory of a database server, which rewrites its other
-/// files as it runs. Each file is a path and its contents.
-pub(crate) fn without_server_internals(mut files: Vec<(String, &Data)>) -> Vec<(String, &Data)> {
-    let directories = Vec::from_iter(files.iter().filter_map(|(path, _)| {
-        let marker = SERVER_MARKERS.iter().find(|it| **it == file_name(path))?;
-        path.strip_suffix(marker).map(String::from)
-    }));
-    files.retain(|(path, file)| {
-        has_rows(file) || !directories.iter().any(|it| path.starts_with(it))
-    });
-    files
 }
 
 /// Returns whether `text` contains the entire contents of `file`.

@@ -2,11 +2,11 @@
 //! `data`. In free play, it covers any file whose PV or snapshot has been destroyed.
 
 use super::copies::Copies;
-use super::data::{file_name, files_named, main_file, originals, without_server_internals};
+use super::data::{file_name, files_named, main_file, originals};
 use crate::cluster::Cluster;
 use crate::limits;
 use std::cmp::Reverse;
-use tsunagu_databases::has_rows;
+use tsunagu_databases::{has_rows, without_server_files};
 use tsunagu_i18n::{Text, localized};
 use tsunagu_model::cluster::{Damage, Volume, VolumeId, VolumePhase};
 use tsunagu_model::names::NodeId;
@@ -123,7 +123,7 @@ pub(crate) fn file_without_copy<'a>(
 ) -> Option<(String, &'a Data)> {
     // A raw device is a file from the start, even if nobody has written to it.
     let is_raw = root.entries().any(|(_, inode)| inode.is_block_device());
-    let mut files = without_server_internals(root.files());
+    let mut files = without_server_files(root.files());
     files.retain(|(_, file)| !(is_raw && file.is_empty()));
     files.sort_by_cached_key(|(_, file)| Reverse((has_rows(file), file.len())));
     files.truncate(limits::COMPARED_FILES);

@@ -6,11 +6,11 @@
 use super::Session;
 use crate::PodFile;
 use crate::challenge::copies::Copies;
-use crate::challenge::data::{file_name, without_server_internals};
+use crate::challenge::data::file_name;
 use crate::challenge::loss::{directory_nodes, file_without_copy};
 use crate::cluster::Cluster;
 use std::collections::BTreeMap;
-use tsunagu_databases::has_rows;
+use tsunagu_databases::{has_rows, without_server_files};
 use tsunagu_shell::{Data, Inode};
 
 impl Session {
@@ -67,7 +67,7 @@ fn written_files(cluster: &Cluster) -> impl Iterator<Item = (String, &Data)> {
         .chain(snapshots)
         .map(Inode::files)
         .chain([pod_files.map(|file| (file.path, file.data)).collect()])
-        .flat_map(without_server_internals)
+        .flat_map(without_server_files)
         .filter(|(_, file)| !file.is_empty())
         .map(|(path, file)| (file_name(&path).into(), file))
 }

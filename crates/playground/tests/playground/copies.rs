@@ -132,6 +132,22 @@ fn a_copy_of_a_database_does_not_save_the_files_beside_it() {
 }
 
 #[test]
+fn a_file_inside_the_directory_of_a_database_is_lost_unless_it_is_the_servers_own() {
+    assert_eq!(loss_with_the_first_of_two_disks(&[]), None);
+    let table = "k exec p -- psql -U postgres -c 'create table t(a int); insert into t values (1)'";
+    let backup = "k cp p:/a/pg backup";
+    for path in ["upload", "base/upload", "base/PG_VERSION"] {
+        let write = &format!("k exec p -- sh -c 'seq 100 > /a/pg/{path}'");
+        let name = path.trim_start_matches("base/");
+        for lines in [&[&**write][..], &[table, backup, write]] {
+            let loss = loss_with_the_first_of_two_disks(lines).unwrap_or_default();
+            assert!(loss.ends_with(&format!("and {name} with it.")), "{lines:?}");
+        }
+        assert_eq!(loss_with_the_first_of_two_disks(&[write, backup]), None);
+    }
+}
+
+#[test]
 fn a_file_is_drawn_as_lost_with_its_pod_even_if_another_starts_alike() {
     let write = "k exec db-0 -- sh -c 'seq 3 > /note; seq 5 > /data/numbers'";
     let session = play("one-file", &[write, "k delete pod db-0"]);
