@@ -162,8 +162,8 @@ fn driver_note(cluster: &Cluster, object: &Object) -> Option<Text> {
             (driver.contains('/') && driver != NO_PROVISIONER).then(|| provisioner_note(driver))
         }
         Some(known) if is_class => Some(localized!(
-            "{driver} は、それを宣言するワークロードがある間、デフォルト設定の {known} として動く。",
-            "While a workload declares {driver}, it acts like {known} with default settings."
+            "{driver} は、それを宣言する Pod が動いている間、デフォルト設定の {known} として動く。",
+            "While a pod that declares {driver} is running, that provisioner acts like {known} with default settings."
         )),
         _ => Some(absent_driver_note(driver, is_class)),
     }

@@ -35,7 +35,7 @@ struct Platforms {
     rounds_up: DriverPattern,
     uses_smb: DriverPattern,
     static_only: DriverPattern,
-    node_local: BTreeMap<String, AccessModeLimit>,
+    node_local: BTreeMap<String, NodeLocalLimits>,
     sources: Vec<(DriverPattern, Value)>,
 }
 
@@ -53,12 +53,17 @@ impl PlatformClass {
     }
 }
 
-/// The access modes that a provisioner accepts, and its error about any other.
+/// The PVCs that a provisioner of directories on the selected node refuses.
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct AccessModeLimit {
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub(super) struct NodeLocalLimits {
+    /// The access modes that it accepts.
     pub(super) modes: Vec<Value>,
-    pub(super) error: String,
+    /// Its error about any other mode.
+    pub(super) mode_error: String,
+    /// Its error about a data source, by the kind of the source.
+    #[serde(default)]
+    pub(super) source_errors: BTreeMap<String, String>,
 }
 
 /// A regular expression for the names of provisioners.
@@ -285,9 +290,9 @@ pub(super) fn is_static_only(driver: &str) -> bool {
     PLATFORMS.static_only.matches(driver)
 }
 
-/// Returns the access modes of a provisioner that creates a directory on the selected node, or
-/// `None` for any other provisioner.
-pub(super) fn node_local_modes(provisioner: &str) -> Option<&'static AccessModeLimit> {
+/// Returns the limits of a provisioner that creates a directory on the selected node, or `None`
+/// for any other provisioner.
+pub(super) fn node_local_limits(provisioner: &str) -> Option<&'static NodeLocalLimits> {
     PLATFORMS.node_local.get(provisioner)
 }
 

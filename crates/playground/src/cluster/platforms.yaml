@@ -112,15 +112,18 @@ usesSmb: file\.csi\.azure|azure-file|smb\.csi
 # A regular expression for the drivers that only mount existing buckets.
 staticOnly: ^(s3\.csi\.aws|gcsfuse)\.
 
-# The provisioners that create a directory on the node that the scheduler has selected. Each accepts
-# only these access modes, and fails with this error otherwise.
+# The provisioners that create a directory on the node that the scheduler has selected. The fields are
+# described in platforms.rs.
 nodeLocal:
   rancher.io/local-path:
     modes: [ReadWriteOnce, ReadWriteOncePod]
-    error: NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes
+    modeError: NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes
   openebs.io/local:
     modes: [ReadWriteOnce]
-    error: only support ReadWriteOnce access mode
+    modeError: only support ReadWriteOnce access mode
+    sourceErrors:
+      PersistentVolumeClaim: clone feature not supported by this provisioner
+      VolumeSnapshot: datasource `VolumeSnapshot` of group `snapshot.storage.k8s.io` is not handled by the provisioner
 
 # The volume source that a provisioner gives its PVs instead of `csi`. The first regular expression
 # that matches the provisioner's name applies. Variables such as `$claim` are defined in

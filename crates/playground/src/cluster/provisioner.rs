@@ -36,7 +36,7 @@ enum Refusal {
 }
 
 /// Keeps the model from provisioning volumes for the PVCs that no provisioner would accept, and
-/// reports why. Also stalls the deletion of a local volume while its node is down.
+/// reports why. Also stalls the deletions that no provisioner can carry out.
 pub(super) fn sync(cluster: &mut Cluster) {
     let unbound = |claim: &Object| claim.volume_name().is_none();
     for claim in cluster.store.select(Kind::CLAIM, unbound) {
@@ -51,30 +51,32 @@ pub(super) fn sync(cluster: &mut Cluster) {
             sync_claim(cluster, id, &claim, &class);
         }
     }
-    hold_local_deletions(cluster);
+    hold_deletions(cluster);
 }
 
-/// Keeps the model from deleting a local volume while its node is down. Its provisioner has to run
-/// on that node to delete the files.
-fn hold_local_deletions(cluster: &mut Cluster) {
+/// Keeps the model from deleting a volume whose provisioner does not run. That of a local volume has
+/// to run on the volume's node to delete the files.
+fn hold_deletions(cluster: &mut Cluster) {
     let world = &cluster.model;
     let is_down = |volume: &Volume| {
         let mut nodes = world.nodes().map(|(_, node)| node);
         nodes.any(|node| volume.spec.is_accessible_from(&node.labels) && !node.is_up())
     };
-    let is_local = |id| {
-        let driver = world.driver_of(id);
-        driver.is_some_and(|driver| driver.topology_key.as_deref() == Some(HOSTNAME))
-    };
-    let local = world
-        .volumes()
-        .filter(|(id, volume)| volume.exists() && is_local(*id));
-    let holds: Vec<_> = local
-        .map(|(id, volume)| {
+    let mut holds = Vec::new();
+    for driver in world.drivers() {
+        let is_local = driver.topology_key.as_deref() == Some(HOSTNAME);
+        let provisioner = drivers::stands_in_for(driver);
+        if !is_local && provisioner.is_none() {
+            continue;
+        }
+        let is_stopped = provisioner.is_some_and(|name| !drivers::is_working(cluster, name));
+        let volumes = world.volumes();
+        for (id, volume) in volumes.filter(|(_, it)| it.exists() && it.spec.driver == driver.name) {
             let is_deleting = volume.spec.reclaim_policy == ReclaimPolicy::Delete;
-            (id, is_deleting && is_down(volume))
-        })
-        .collect();
+            let is_out_of_reach = is_stopped || (is_local && is_down(volume));
+            holds.push((id, is_deleting && is_out_of_reach));
+        }
+    }
     for (id, is_held) in holds {
         cluster
             .model
@@ -121,18 +123,31 @@ fn refusal(cluster: &Cluster, claim: &Object, class: &Object) -> Option<Refusal>
         return None;
     }
     let known = drivers::implementation(cluster, provisioner);
+    let known = known.filter(|_| drivers::is_working(cluster, provisioner));
     let Some(provisioner) = known.filter(|name| !platforms::is_static_only(name)) else {
         return Some(Refusal::Absent);
     };
-    let creates_directories =
-        || platforms::source_template(provisioner).is_some() && !drivers::is_in_tree(provisioner);
-    if claim.is_block() && creates_directories() {
+    if claim.is_block() && creates_directories(provisioner) {
         return Some(Refusal::Block);
     }
     node_local_error(provisioner, claim, class)
         .or_else(|| source_error(cluster, claim, class))
         .or_else(|| parameter_error(&cluster.model, class))
         .map(Refusal::Failed)
+}
+
+/// Returns whether a well-known provisioner creates directories, with no CSI driver behind it.
+fn creates_directories(provisioner: &str) -> bool {
+    platforms::source_template(provisioner).is_some() && !drivers::is_in_tree(provisioner)
+}
+
+/// Returns whether a PVC has a data source that its provisioner does not copy.
+pub(super) fn ignores_source(cluster: &Cluster, claim: &Object) -> bool {
+    let class = cluster.store.class_of(claim);
+    !claim.data_source().is_null()
+        && class
+            .and_then(|class| drivers::implementation(cluster, class.provisioner()))
+            .is_some_and(creates_directories)
 }
 
 /// Returns whether the PV controller has found no existing PV, and has asked for a new one.
@@ -146,7 +161,7 @@ fn is_requested(world: &World, id: ClaimId, claim: &Object, class: &Object) -> b
 
 fn source_error(cluster: &Cluster, claim: &Object, class: &Object) -> Option<String> {
     let source = claim.data_source();
-    if source.is_null() {
+    if source.is_null() || ignores_source(cluster, claim) {
         return None;
     }
     let error = snapshots::check_source(cluster, claim, class).err()?;
@@ -166,12 +181,14 @@ fn parameter_error(world: &World, class: &Object) -> Option<String> {
 
 /// Source: `Provision` of the Local Path Provisioner and of OpenEBS Hostpath.
 fn node_local_error(provisioner: &str, claim: &Object, class: &Object) -> Option<String> {
-    let limit = platforms::node_local_modes(provisioner)?;
+    let limits = platforms::node_local_limits(provisioner)?;
     let modes = claim.items("/spec/accessModes");
-    if claim.selector().is_object() {
+    if let Some(error) = limits.source_errors.get(claim.data_source().text("/kind")) {
+        Some(error.clone())
+    } else if claim.selector().is_object() {
         Some("claim.Spec.Selector is not supported".into())
-    } else if modes.iter().any(|mode| !limit.modes.contains(mode)) {
-        Some(limit.error.clone())
+    } else if modes.iter().any(|mode| !limits.modes.contains(mode)) {
+        Some(limits.mode_error.clone())
     } else {
         let lacks_node = class.binds_immediately() && claim.selected_node().is_none();
         lacks_node.then(|| "configuration error, no node was specified".into())

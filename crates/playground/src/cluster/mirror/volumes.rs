@@ -7,6 +7,7 @@ use crate::json::JsonExt;
 use crate::objects::{ResourceExt, VolumeExt, claim, meta, volume};
 use crate::store::{DeleteOptions, Kind, Notice, Object};
 use serde_json::{Value, json};
+use tsunagu_i18n::localized;
 use tsunagu_model::cluster::{Event, Volume, VolumeId};
 use tsunagu_model::time::Millis;
 use tsunagu_printer::no_deleter_message;
@@ -73,12 +74,21 @@ fn provision(
     add_storage(cluster, id, &object, claim);
     cluster.runtime.create_directory(&cluster.model, id);
     platforms::note_differences(&mut cluster.runtime.notes, &object);
+    if claim.is_some_and(|claim| provisioner::ignores_source(cluster, claim)) {
+        let name = &key.name;
+        cluster.runtime.notes.say(localized!(
+            "PV {name} には何もコピーされていない。そのプロビジョナーは CSI ドライバーではなく、dataSource を無視する。",
+            "Nothing was copied to PV {name}. Its provisioner is not a CSI driver, and ignores dataSource."
+        ));
+    }
     object
 }
 
 /// Makes sure that the runtime knows a PV. A new disk starts with the data source of its PVC.
 fn add_storage(cluster: &mut Cluster, id: VolumeId, object: &Object, claim: Option<&Object>) {
-    let contents = claim.and_then(|claim| snapshots::initial_contents(cluster, claim));
+    let contents = claim
+        .filter(|claim| !provisioner::ignores_source(cluster, claim))
+        .and_then(|claim| snapshots::initial_contents(cluster, claim));
     cluster
         .runtime
         .add_volume(&cluster.model, id, object, contents);
