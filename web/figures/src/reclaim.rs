@@ -238,6 +238,7 @@ mod tests {
                 reclaim::current_pod(world).is_some(),
                 claim.map(|claim| claim.deletion_requested_at.is_some()),
                 world.claims().count() > 1,
+                world.volumes().count() > 1,
             )
         }
 
