@@ -29,21 +29,23 @@ pub fn visually_hidden(text: &str) -> Html {
 }
 
 /// Renders text without line breaks in a name such as `node-a`, or between a number and its
-/// Japanese counter, as in `1 台`. No-break characters would spoil searching and copying.
+/// unit, as in `20 ms` and `1 台`. No-break characters would spoil searching and copying.
 pub fn unbroken(text: &str) -> Html {
     // A longer name may have to wrap.
     const MAX_BYTES: usize = 16;
+    const UNITS: &str = "ms s min つ 台 個 行 分 秒 ミリ秒 票 か所";
     let is_word = |ch: char| ch.is_ascii_alphanumeric() || ch == '-';
     let (mut parts, mut rendered, mut end) = (Vec::new(), 0, 0);
     while let Some(start) = text[end..].find(is_word).map(|offset| end + offset) {
         let rest = text[start..].trim_start_matches(is_word);
         end = text.len() - rest.len();
         let word = &text[start..end];
-        let counter = [" つ", " 台", " 個", " 行", " 分", " 秒", " 票"]
-            .into_iter()
-            .find(|it| rest.starts_with(it));
-        end += counter.map_or(0, str::len);
-        if word.len() <= MAX_BYTES && (counter.is_some() || word.contains('-')) {
+        let after_unit = UNITS.split(' ').find_map(|unit| {
+            let after = rest.strip_prefix(' ')?.strip_prefix(unit)?;
+            (!after.starts_with(is_word)).then_some(after)
+        });
+        end = text.len() - after_unit.unwrap_or(rest).len();
+        if word.len() <= MAX_BYTES && (after_unit.is_some() || word.contains('-')) {
             parts.push(Html::from(&text[rendered..start]));
             parts.push(html! { <span class="unbroken">{ &text[start..end] }</span> });
             rendered = end;
