@@ -22,6 +22,15 @@ const embedded = (name, attributes = '') =>
   host(name, `<tsunagu-demo lesson="playground" lang="en" ${attributes}></tsunagu-demo>`);
 const progressBar = page => page.getByRole('progressbar', { name: 'Loading the simulator' });
 const deletePod = page => page.getByRole('button', { name: 'Delete the pod' });
+/** Gives the first worker a module that is not valid. */
+const failFirstWorker = page =>
+  page.addInitScript(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function () {
+      Worker.prototype.postMessage = postMessage;
+      this.postMessage(new Blob());
+    };
+  });
 
 for (const [name, intro, deadNode] of [
   ['site', url, `${url}dead-node.html`],
@@ -149,6 +158,26 @@ for (const [name, intro, deadNode] of [
       );
     },
   );
+
+  for (const [load, failure] of [
+    ['the download of the page', failingOnce(MODULE)],
+    ['the download of the engine', failingOnce(ENGINE)],
+    ['the start of the engine', { wait: false, setup: ({ page }) => failFirstWorker(page) }],
+  ])
+    test(
+      `${name}: Back repeats ${load}, which WebKit cancels when the page is left`,
+      { ...laptop, url: deadNode, ...failure },
+      async ({ page }) => {
+        const notice = page.getByText('could not be loaded').filter({ visible: true });
+        await notice.waitFor();
+        await page.evaluate(() =>
+          dispatchEvent(new PageTransitionEvent('pageshow', { persisted: true })),
+        );
+        await ready(page);
+        assert.match(await type(page, 'kubectl get pods'), /Terminating/);
+        assert.equal(await notice.count(), 0);
+      },
+    );
 }
 
 for (const lang of ['ja', 'en'])

@@ -248,9 +248,16 @@ class TsunaguDemo extends HTMLElement {
     return startEngine(files);
   };
 
-  /** Reports that the download of `url` has failed. Resolves when the reader wants to try again. */
+  /**
+   * Reports that the download of `url` has failed. Resolves when the reader wants to try again, or
+   * comes back to the page. WebKit cancels the downloads of a page that is being left.
+   */
   async #offerRetry(error, url) {
-    await new Promise(resolve => this.fail('loadFailed', error.message, resolve));
+    await new Promise(resolve => {
+      const button = this.fail('loadFailed', error.message, resolve);
+      const onShow = ({ persisted }) => persisted && button.isConnected && button.click();
+      addEventListener('pageshow', onShow, { signal: this.#connection.signal });
+    });
     await reloadIfRedeployed(url, import.meta.url);
   }
 
@@ -389,7 +396,7 @@ class TsunaguDemo extends HTMLElement {
     );
   }
 
-  /** Shows an error and a retry button below the current content. */
+  /** Shows an error and a retry button below the current content. Returns the button. */
   fail(kind, reason, retry) {
     const { lesson: figure, lang } = this.#attributes;
     const notice = document.createElement('p');
@@ -406,6 +413,7 @@ class TsunaguDemo extends HTMLElement {
     this.#root.querySelector(':host > .notice')?.remove();
     this.#root.append(notice);
     this.#emit('error', { lesson: figure, reason });
+    return button;
   }
 }
 

@@ -35,11 +35,15 @@ async function withRetry(url, download) {
   }
 }
 
-/** Shows the page's notice until the reader clicks its button. */
+/**
+ * Shows the page's notice until the reader clicks its button, or comes back to the page. WebKit
+ * cancels the downloads of a page that is being left.
+ */
 async function offerRetry() {
   // The diagnosis page has one in each language.
   const notices = document.querySelectorAll('.load-failed');
   await new Promise(resolve => {
+    addEventListener('pageshow', ({ persisted }) => persisted && resolve());
     for (const notice of notices) {
       notice.hidden = false;
       notice.querySelector('button').addEventListener('click', resolve, { once: true });

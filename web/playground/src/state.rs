@@ -153,6 +153,9 @@ pub(crate) enum Action {
     /// The page is being unloaded. If the challenge has been opening for too long, this records
     /// where the replay is stuck, so that the next visit stops before that point.
     Leave,
+    /// The page is shown, perhaps again after Back. WebKit cancels the start of an engine while a
+    /// page is being left, so one that has failed is started again.
+    Return,
     /// Replays all of the saved work: after a failure, or to apply the texts that the author has
     /// edited.
     Restart,
@@ -325,7 +328,8 @@ impl State {
             {
                 self.recover(Text::Interrupted, cx);
             }
-            Action::Leave => {}
+            Action::Return if self.load_error.is_some() => self.restart(cx),
+            Action::Leave | Action::Return => {}
             Action::Restart => self.restart(cx),
             Action::Change(change) => self.change(change, cx),
             Action::RunQuoted(line) => self.run_quoted(line, cx),

@@ -67,9 +67,15 @@ fn listen_to_window(dispatch: &Callback<Action>) -> Vec<EventListener> {
             }
         })
     });
-    let dispatch = dispatch.clone();
-    let leave = EventListener::new(&window(), "pagehide", move |_| dispatch.emit(Action::Leave));
-    returns.into_iter().chain([leave]).collect()
+    let on = |event, action: fn() -> Action| {
+        let dispatch = dispatch.clone();
+        EventListener::new(&window(), event, move |_| dispatch.emit(action()))
+    };
+    let moves = [
+        on("pagehide", || Action::Leave),
+        on("pageshow", || Action::Return),
+    ];
+    returns.into_iter().chain(moves).collect()
 }
 
 impl Store {
