@@ -177,8 +177,8 @@ fn absent_driver_note(name: &str, is_class: bool) -> Text {
         )
     } else if is_class {
         localized!(
-            "{name} は、ワークロードが PROVISIONER_NAME などで宣言しない限り、このクラスターでは動かない。disk.csi.example と share.csi.example は使える。",
-            "{name} does not run in this cluster unless a workload declares it, as with PROVISIONER_NAME. You can use disk.csi.example or share.csi.example."
+            "{name} は、動作中の Pod が PROVISIONER_NAME などで宣言しない限り、このクラスターでは動かない。disk.csi.example と share.csi.example は使える。",
+            "{name} does not run in this cluster unless a running pod declares it, as with PROVISIONER_NAME. You can use disk.csi.example or share.csi.example."
         )
     } else {
         localized!(

@@ -2,7 +2,7 @@
 //! made them. This stands for the watches of the components that the model simulates.
 
 use super::adapter::ModelId;
-use super::{Cluster, convert, drivers, provisioner, snapshots};
+use super::{Cluster, convert, drivers, snapshots};
 use crate::json::JsonExt;
 use crate::objects::{ResourceExt, meta};
 use crate::store::{Change, Kind, Object, Watcher};
@@ -26,12 +26,7 @@ pub(super) fn changes(cluster: &mut Cluster) {
 fn forward_creation(cluster: &mut Cluster, object: &Object) {
     let command = match object.key.kind {
         Kind::POD => Command::CreatePod(convert::pod(object, &cluster.store)),
-        Kind::CLAIM => {
-            let mut spec = convert::claim(object);
-            spec.data_source
-                .take_if(|_| provisioner::ignores_source(cluster, object));
-            Command::CreateClaim(spec)
-        }
+        Kind::CLAIM => Command::CreateClaim(convert::claim(object)),
         Kind::CSI_DRIVER => return drivers::install(cluster, &object.key.name),
         _ => return,
     };

@@ -304,6 +304,11 @@ pub(super) fn source_template(provisioner: &str) -> Option<&'static Value> {
     Some(template)
 }
 
+/// Returns whether a well-known provisioner creates directories, with no CSI driver behind it.
+pub(super) fn creates_directories(provisioner: &str) -> bool {
+    source_template(provisioner).is_some() && !drivers::is_in_tree(provisioner)
+}
+
 /// Replaces the CSI source of a new PV, if its provisioner creates another kind of volume source.
 pub(super) fn replace_source(volume: &mut Value, name: &str, provisioner: &str) {
     let Some(template) = source_template(provisioner) else {

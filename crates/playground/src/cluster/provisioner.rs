@@ -127,27 +127,14 @@ fn refusal(cluster: &Cluster, claim: &Object, class: &Object) -> Option<Refusal>
     let Some(provisioner) = known.filter(|name| !platforms::is_static_only(name)) else {
         return Some(Refusal::Absent);
     };
-    if claim.is_block() && creates_directories(provisioner) {
+    let creates_directories = platforms::creates_directories(provisioner);
+    if claim.is_block() && creates_directories {
         return Some(Refusal::Block);
     }
     node_local_error(provisioner, claim, class)
-        .or_else(|| source_error(cluster, claim, class))
+        .or_else(|| source_error(cluster, claim, class).filter(|_| !creates_directories))
         .or_else(|| parameter_error(&cluster.model, class))
         .map(Refusal::Failed)
-}
-
-/// Returns whether a well-known provisioner creates directories, with no CSI driver behind it.
-fn creates_directories(provisioner: &str) -> bool {
-    platforms::source_template(provisioner).is_some() && !drivers::is_in_tree(provisioner)
-}
-
-/// Returns whether a PVC has a data source that its provisioner does not copy.
-pub(super) fn ignores_source(cluster: &Cluster, claim: &Object) -> bool {
-    let class = cluster.store.class_of(claim);
-    !claim.data_source().is_null()
-        && class
-            .and_then(|class| drivers::implementation(cluster, class.provisioner()))
-            .is_some_and(creates_directories)
 }
 
 /// Returns whether the PV controller has found no existing PV, and has asked for a new one.
@@ -161,7 +148,7 @@ fn is_requested(world: &World, id: ClaimId, claim: &Object, class: &Object) -> b
 
 fn source_error(cluster: &Cluster, claim: &Object, class: &Object) -> Option<String> {
     let source = claim.data_source();
-    if source.is_null() || ignores_source(cluster, claim) {
+    if source.is_null() {
         return None;
     }
     let error = snapshots::check_source(cluster, claim, class).err()?;

@@ -55,7 +55,7 @@ impl World {
 
     /// Appends the reason why a PVC's data source cannot be copied yet.
     pub(crate) fn explain_data_source(&self, claim: &Claim, chain: &mut BlockerChain) {
-        if let Some(name) = &claim.spec.data_source
+        if let Some(name) = self.data_source_of(claim)
             && let Some(id) = self.claim_named(&claim.spec.namespace, name)
         {
             self.explain_claim(id, chain);

@@ -86,6 +86,9 @@ pub struct CsiDriver {
     pub max_size: Option<Quantity>,
     /// CLONE_VOLUME: the driver can clone volumes.
     pub supports_cloning: bool,
+    /// Whether its provisioner never looks at a PVC's `dataSource`, and so creates an empty volume.
+    /// Some that are not CSI drivers do that.
+    pub ignores_data_source: bool,
     /// STAGE_UNSTAGE_VOLUME: volumes are staged on a node before they are published to pods.
     pub stage_unstage: bool,
     /// SINGLE_NODE_MULTI_WRITER: the driver distinguishes single-pod from single-node access.
@@ -140,6 +143,7 @@ impl CsiDriver {
             node_expand: true,
             max_size: None,
             supports_cloning: true,
+            ignores_data_source: false,
             stage_unstage: true,
             multi_writer: false,
             strict_single_writer: false,

@@ -4,7 +4,7 @@ use super::{ModelStep, fields_of, release};
 use crate::cluster::protection::VOLUME_PROTECTION;
 use crate::cluster::{Cluster, PV_CONTROLLER, platforms, provisioner, snapshots};
 use crate::json::JsonExt;
-use crate::objects::{ResourceExt, VolumeExt, claim, meta, volume};
+use crate::objects::{ClaimExt, ResourceExt, VolumeExt, claim, meta, volume};
 use crate::store::{DeleteOptions, Kind, Notice, Object};
 use serde_json::{Value, json};
 use tsunagu_i18n::localized;
@@ -74,7 +74,7 @@ fn provision(
     add_storage(cluster, id, &object, claim);
     cluster.runtime.create_directory(&cluster.model, id);
     platforms::note_differences(&mut cluster.runtime.notes, &object);
-    if claim.is_some_and(|claim| provisioner::ignores_source(cluster, claim)) {
+    if claim.is_some_and(|claim| !claim.data_source().is_null()) && ignores_source(cluster, id) {
         let name = &key.name;
         cluster.runtime.notes.say(localized!(
             "PV {name} には何もコピーされていない。そのプロビジョナーは CSI ドライバーではなく、dataSource を無視する。",
@@ -87,11 +87,16 @@ fn provision(
 /// Makes sure that the runtime knows a PV. A new disk starts with the data source of its PVC.
 fn add_storage(cluster: &mut Cluster, id: VolumeId, object: &Object, claim: Option<&Object>) {
     let contents = claim
-        .filter(|claim| !provisioner::ignores_source(cluster, claim))
+        .filter(|_| !ignores_source(cluster, id))
         .and_then(|claim| snapshots::initial_contents(cluster, claim));
     cluster
         .runtime
         .add_volume(&cluster.model, id, object, contents);
+}
+
+fn ignores_source(cluster: &Cluster, id: VolumeId) -> bool {
+    let driver = cluster.model.driver_of(id);
+    driver.is_some_and(|driver| driver.ignores_data_source)
 }
 
 fn size_and_status(mut printed: Value, object: &Object, now: Millis) -> Vec<(&'static str, Value)> {

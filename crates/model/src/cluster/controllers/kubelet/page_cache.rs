@@ -240,11 +240,10 @@ impl World {
 
     /// Populates a new volume from its PVC's data source.
     pub(crate) fn copy_data_source(&mut self, id: ClaimId, target: VolumeId) {
-        let spec = &self.claims[id.index()].spec;
-        let records = spec
-            .data_source
-            .as_ref()
-            .and_then(|name| self.claim_named(&spec.namespace, name))
+        let claim = &self.claims[id.index()];
+        let records = self
+            .data_source_of(claim)
+            .and_then(|name| self.claim_named(&claim.spec.namespace, name))
             .and_then(|id| self.claims[id.index()].volume)
             .map(|source| self.contents(source).to_vec());
         if let Some(records) = records.filter(|records| !records.is_empty()) {

@@ -24,12 +24,22 @@ pub(crate) struct ResolvedSource<'w> {
 }
 
 impl World {
+    /// Returns the name of the PVC that this one is cloned from, unless its provisioner ignores that.
+    pub(crate) fn data_source_of<'c>(&self, claim: &'c Claim) -> Option<&'c Name> {
+        let name = claim.spec.data_source.as_ref()?;
+        let class = self.class_of(claim);
+        let driver = class.and_then(|class| self.driver_named(&class.driver));
+        driver
+            .is_none_or(|it| !it.ignores_data_source)
+            .then_some(name)
+    }
+
     /// Returns the PVC's data source if it has one, or the reason why it cannot be used.
     pub(crate) fn resolve_data_source(
         &self,
         claim: &Claim,
     ) -> Result<Option<ResolvedSource<'_>>, Rule> {
-        let Some(name) = &claim.spec.data_source else {
+        let Some(name) = self.data_source_of(claim) else {
             return Ok(None);
         };
         let id = self
@@ -58,7 +68,7 @@ impl World {
 
     /// Returns why a volume cannot be provisioned from the PVC's data source.
     pub(crate) fn data_source_error(&self, claim: &Claim, driver: &CsiDriver) -> Option<Rule> {
-        if claim.spec.data_source.is_some() && !driver.supports_cloning {
+        if self.data_source_of(claim).is_some() && !driver.supports_cloning {
             return Some(Rule::SourceUnsupported);
         }
         let source = match self.resolve_data_source(claim) {
@@ -86,7 +96,7 @@ impl World {
     pub(crate) fn is_data_source(&self, id: ClaimId) -> bool {
         let source = &self.claims[id.index()].spec;
         let is_cloning = |claim: &Claim| {
-            claim.spec.data_source.as_ref() == Some(&source.name)
+            self.data_source_of(claim) == Some(&source.name)
                 && claim.spec.namespace == source.namespace
                 && !claim.removed
                 && !claim.bound
