@@ -17,7 +17,7 @@ macro_rules! localized {
 
 /// A text in both languages. In a data file, it is `{en: …, ja: …}`, and a missing or unknown key
 /// is an error.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Text {
     /// The English text.

@@ -132,7 +132,7 @@ pub(crate) fn mistakes<'m>(
     if environment.is_assumed || cluster.nodes.iter().count() > 1 {
         mistakes.extend(volumes::unpinned_host_paths(bindings));
     }
-    mistakes.extend(upgrade::abandoned_claims(all));
+    mistakes.extend(upgrade::abandoned_data(all));
     // Each of these mistakes leaves a PVC unused, and explains why.
     let explains_it = |mistake: &Mistake<'_>| {
         use CheckRule::*;

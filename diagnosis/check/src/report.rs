@@ -496,7 +496,7 @@ pub enum CheckRule {
     UnpinnedHostPath,
     /// A volume claim template, which is immutable, has a label that changes with each version.
     VersionLabelInTemplate,
-    /// An upgrade replaces a PVC with an empty volume, and leaves the data behind.
+    /// An upgrade leaves data behind, by replacing a PVC or by changing a path.
     PvcAbandoned,
     /// No container mounts a PVC.
     UnusedPvc,

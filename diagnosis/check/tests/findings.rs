@@ -464,6 +464,29 @@ fn removing_a_mounted_pvc_from_the_release_deletes_it() {
     );
 }
 
+#[test]
+fn an_upgrade_that_looks_for_the_data_in_another_directory_abandons_it() {
+    let release = |path: &str, sub_path: &str| {
+        let mut web = recreate_deployment("web", "data");
+        container(&mut web)["volumeMounts"] =
+            json!([{"name": "data", "mountPath": path, "subPath": sub_path}]);
+        [claim("data"), web]
+    };
+    let rules = |path, sub_path| {
+        (Input::of(&release(path, sub_path)).upgrading(&release("/srv/app", "app"))).rules()
+    };
+    for (path, sub_path) in [("/srv/app", "v2"), ("/srv/app", ""), ("/data", "app")] {
+        assert_eq!(
+            rules(path, sub_path),
+            [CheckRule::PvcAbandoned],
+            "{path} {sub_path}"
+        );
+    }
+    for (path, sub_path) in [("/srv/app", "app"), ("/srv/app/", "./app"), ("/srv", "")] {
+        assert_eq!(rules(path, sub_path), [], "{path} {sub_path}");
+    }
+}
+
 fn stateful_set(replicas: Option<u32>) -> Value {
     let mut set = deployment("db", "").with("/kind", "StatefulSet");
     set["spec"]["template"]["spec"]["volumes"] = Value::Null;

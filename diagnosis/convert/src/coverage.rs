@@ -76,8 +76,8 @@ pub enum Gap {
     /// The pod lacks a volume of its StatefulSet's `volumeClaimTemplates`. The controller fails to
     /// add it, and gives up before it reaches the higher ordinals.
     OutdatedVolumes { pod: String },
-    /// The new pod does not get this PV, which has the data of an earlier pod of its name.
-    EarlierData { volume: String },
+    /// A new pod does not get its data, or may not, as this sentence says.
+    MissingData(Text),
     /// The pod stops while this PV is being deleted, so it cannot be attached again.
     DeletedVolume { volume: String },
     /// The Terminating pod counts against a ResourceQuota until the next resync.
@@ -233,10 +233,7 @@ impl Gap {
                 "{pod} には、volumeClaimTemplates に追加されたボリュームがありません。この Pod を置き換えるまで、StatefulSet は序数がより大きい Pod を作成しないことがあります。",
                 "{pod} lacks a volume that was added to volumeClaimTemplates. Until it is replaced, its StatefulSet may create no pod with a higher ordinal."
             ),
-            Gap::EarlierData { volume } => localized!(
-                "新しい Pod は、以前のデータがある PV {volume} なしで起動します。そのデータが必要かどうかは、入力からは分かりません。",
-                "A new pod would start without its earlier data, which is on PV {volume}. The input does not show whether it needs that data."
-            ),
+            Gap::MissingData(description) => description.clone(),
             Gap::DeletedVolume { volume } => localized!(
                 "PV {volume} は削除中のため、Pod が停止すると、再びアタッチできません。",
                 "PV {volume} is being deleted, and cannot be attached again once its pod has stopped."

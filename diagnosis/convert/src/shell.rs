@@ -53,10 +53,11 @@ pub fn patch(object: &str, spec: &str) -> String {
     format!(r#"patch {object} -p '{{"spec":{spec}}}'"#)
 }
 
-/// Returns the command that writes the output of `command` to a new file. It fails if the file
-/// exists: a plain redirection would empty it, even if the object that it holds is gone by then.
+/// Returns the command that writes the output of `command` to a new file that only its owner can
+/// read, because a manifest may hold passwords. It fails if the file exists: a plain redirection
+/// would empty it, even if the object that it holds is gone by then.
 pub fn save(command: &str, file: &str) -> String {
-    format!("(set -C; {command} > {file})")
+    format!("(set -C; umask 077; {command} > {file})")
 }
 
 /// Returns ` -n NAMESPACE`, or an empty string if the namespace is unknown. Even `default` is

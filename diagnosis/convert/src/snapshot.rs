@@ -5,23 +5,26 @@
 //! as load on the nodes.
 
 mod controllers;
+mod earlier_data;
 mod failures;
 mod index;
+mod node_files;
 mod objects;
 mod placement;
 mod replacement;
 mod static_volumes;
 mod workloads;
 
+pub use earlier_data::{EarlierData, is_same_replica};
 pub(crate) use failures::DriverCall;
-pub use index::{Index, Slice, is_same_replica};
+pub use index::{Index, Slice};
 pub use objects::{
     affinity, claim, class, is_accessible, is_same_topology, is_zone_key, name, namespace, node,
     policy, volume,
 };
 pub use placement::AffinityScope;
-pub use static_volumes::mismatches;
-pub use workloads::{name_ordinal, ordinal, workload_key};
+pub use static_volumes::{mismatches, reserved_mismatches};
+pub use workloads::{name_ordinal, ordinal, replica_claims, workload_key};
 
 use crate::manifests::drivers::DriverFamily;
 pub(crate) use objects::driver_name;

@@ -1,14 +1,14 @@
 //! Applies the changes to the objects that they involve, and decides which pods stop.
 
 use crate::storage::ClaimState;
-use crate::{Change, Effects, LossCause, Stop};
+use crate::{Change, Effects, LossCause, Placement, Stop};
 use std::collections::{BTreeMap, BTreeSet};
-use tsunagu_convert::{Index, ObjectRef, name_ordinal, workload_key};
+use tsunagu_convert::{Index, ObjectRef, name_ordinal, replica_claims, workload_key};
 use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_parser::observed::{Kind, Observation, ObservedState, Pod, PodStatus, Workload, text};
 
 /// The maximum number of replicas of one StatefulSet whose PVCs are examined.
-const MAX_REPLICAS: usize = 5000;
+const MAX_REPLICAS: u32 = 5000;
 
 /// How far the changes affect a pod.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,6 +37,10 @@ pub(crate) struct WorkloadState {
     replicas: Option<u32>,
     retains_claims: bool,
     pub(crate) is_deleted: bool,
+    /// Whether it creates pods that replace none.
+    pub(crate) adds_pods: bool,
+    /// Whether its `volumeClaimTemplates` fit the reserved PVs.
+    pub(crate) fits_templates: bool,
 }
 
 /// The objects that the changes so far involve. All others stay as the input shows them.
@@ -49,6 +53,15 @@ pub(crate) struct Analysis<'a, 's> {
     pub(crate) deleted_namespaces: BTreeSet<String>,
     /// The pods that can start because a change unblocks them or their PVC.
     pub(crate) unblocked: Vec<&'s Pod>,
+    /// The pods that count as starting even if they run.
+    pub(crate) starting: Vec<&'s Pod>,
+    /// The pods that go down with their node, and that a controller replaces in the meantime.
+    pub(crate) interrupted: Vec<&'s Pod>,
+    /// The pods and workloads whose scheduling constraints change.
+    pub(crate) placements: BTreeMap<ObjectRef, Placement>,
+    /// The nodes that accept pods again.
+    pub(crate) reopened: BTreeSet<String>,
+    pub(crate) adds_node: bool,
     /// The StorageClasses of [`Change::Provision`].
     pub(crate) classes: Vec<String>,
     /// The objects of [`Change::AssumePending`].
@@ -57,8 +70,6 @@ pub(crate) struct Analysis<'a, 's> {
     pub(crate) retained: BTreeSet<String>,
     /// The PV that a change has reserved for each PVC.
     pub(crate) reserved: BTreeMap<ObjectRef, String>,
-    /// The further PVs that a change has reserved for one of these PVCs.
-    pub(crate) candidates: BTreeSet<String>,
     /// The key of the PV of each loss so far, and whether that is a deletion.
     pub(crate) recorded: BTreeSet<(String, bool)>,
     /// The autoscalers that no longer change the number of replicas.
@@ -82,11 +93,15 @@ impl<'a, 's> Analysis<'a, 's> {
             workloads: BTreeMap::new(),
             deleted_namespaces: BTreeSet::new(),
             unblocked: Vec::new(),
+            starting: Vec::new(),
+            interrupted: Vec::new(),
+            placements: BTreeMap::new(),
+            reopened: BTreeSet::new(),
+            adds_node: false,
             classes: Vec::new(),
             pending: BTreeSet::new(),
             retained: BTreeSet::new(),
             reserved: BTreeMap::new(),
-            candidates: BTreeSet::new(),
             recorded: BTreeSet::new(),
             pinned: Vec::new(),
             down: Vec::new(),
@@ -102,6 +117,8 @@ impl<'a, 's> Analysis<'a, 's> {
         match change {
             Change::AssumePending(object) => drop(self.pending.insert(object.clone())),
             Change::Unblock(object) => self.unblock(object),
+            Change::Place(object, placement) => self.place(object, placement),
+            Change::AddNode => self.adds_node = true,
             Change::Stop(object) | Change::Evict(object) => {
                 for pod in self.select(object) {
                     self.take_down(&pod, matches!(change, Change::Evict(_)));
@@ -111,6 +128,10 @@ impl<'a, 's> Analysis<'a, 's> {
             Change::Interrupt(pod) => {
                 self.take_down(pod, false);
                 self.affect(pod, Fate::MayStop);
+                let pod = pod.find(&self.input.pods);
+                let is_replaced =
+                    |it: &&Pod| matches!(it.controller(), Some((Kind::ReplicaSet | Kind::Job, _)));
+                self.interrupted.extend(pod.filter(is_replaced));
             }
             Change::Restart(object) => self.affect(object, Fate::Stops),
             Change::MayStop(object) => self.affect(object, Fate::MayStop),
@@ -139,10 +160,14 @@ impl<'a, 's> Analysis<'a, 's> {
                 matches_volume,
             } => self.involve_claim(claim).recreate(*matches_volume),
             Change::Provision(class) => self.classes.push(class.clone()),
-            Change::CreateVolume => self.effects.unobserved.released = !self.input.lists(Kind::Pv),
+            Change::CreateVolume => {}
             Change::RecreateVolume(volume) => self.recreate_volume(volume),
             Change::Retain(volume) => self.retain(volume),
             Change::Reserve(volume) => self.reserve(volume),
+            Change::FitTemplates(set) => {
+                self.involve_workload(set).fits_templates = true;
+                self.check_operator(set);
+            }
         }
     }
 
@@ -155,6 +180,7 @@ impl<'a, 's> Analysis<'a, 's> {
         self.effects.stops = stops.collect();
         self.record_failing_calls();
         self.record_storage();
+        self.compare_directories();
         self.record_unobserved();
         self.effects
     }
@@ -169,8 +195,22 @@ impl<'a, 's> Analysis<'a, 's> {
         self.check_operator(object);
     }
 
-    fn unblock(&mut self, object: &ObjectRef) {
+    /// A pod that is tied to one node stays so if it loses other constraints.
+    fn place(&mut self, object: &ObjectRef, placement: &Placement) {
+        let is_tied = matches!(
+            self.placements.get(object),
+            Some(Placement::Host(_) | Placement::WithFiles)
+        );
+        if !is_tied || *placement != Placement::Anywhere {
+            self.placements.insert(object.clone(), placement.clone());
+        }
+    }
+
+    pub(crate) fn unblock(&mut self, object: &ObjectRef) {
         match object.kind {
+            Kind::Node => self.reopen_node(&object.name),
+            Kind::StorageClass => self.unblock_class(&object.name),
+            Kind::Namespace => self.unblock_namespace(&object.name),
             Kind::Pod => {
                 let pod = self.involve_pod(object, Fate::Related).observed;
                 self.unblocked.extend(pod);
@@ -181,7 +221,8 @@ impl<'a, 's> Analysis<'a, 's> {
             }
             Kind::Pv => self.involve_volume(&object.name),
             Kind::Deployment | Kind::StatefulSet => {
-                self.involve_workload(object);
+                let lacks_pods = self.manifest(object).is_some_and(|it| it.lacks_pods);
+                self.involve_workload(object).adds_pods |= lacks_pods;
                 self.check_operator(object);
             }
             _ => {}
@@ -322,22 +363,15 @@ impl<'a, 's> Analysis<'a, 's> {
     }
 
     fn involve_replica_claims(&mut self, workload: &ObjectRef) {
-        let Some(set) = self.manifest(workload) else {
-            return;
-        };
-        let replicas = self.replicas(workload).unwrap_or(0) as usize;
-        let is_needed =
-            |name: &&str| replicas > 0 && !set.template.ephemeral.iter().any(|it| it == name);
-        for name in set.template.claim_names().filter(is_needed) {
-            self.involve_claim(&ObjectRef::new(Kind::Pvc, &set.meta.namespace, name));
+        for claim in self.replica_claims(workload) {
+            self.involve_claim(&claim);
         }
-        let ordinals = set.stateful.start_ordinal..=i32::MAX as u32;
-        for ordinal in ordinals.take(replicas.min(MAX_REPLICAS)) {
-            for template in &set.claim_templates {
-                let name = format!("{}-{}-{ordinal}", template.meta.name, set.meta.name);
-                self.involve_claim(&ObjectRef::new(Kind::Pvc, &set.meta.namespace, &name));
-            }
-        }
+    }
+
+    /// Returns the PVCs that the replicas of a workload need.
+    pub(crate) fn replica_claims(&self, workload: &ObjectRef) -> Vec<ObjectRef> {
+        let replicas = self.replicas(workload).unwrap_or(0).min(MAX_REPLICAS);
+        (self.manifest(workload)).map_or(Vec::new(), |it| replica_claims(it, replicas))
     }
 
     pub(crate) fn manifest(&self, workload: &ObjectRef) -> Option<&'s Workload> {
@@ -364,8 +398,12 @@ impl<'a, 's> Analysis<'a, 's> {
     fn scale(&mut self, workload: &ObjectRef, replicas: u32) {
         let pods = self.select(workload);
         let is_scaled_down = self.replicas(workload).is_none_or(|old| replicas < old);
+        let is_scaled_up = self
+            .manifest(workload)
+            .is_some_and(|it| replicas > it.replicas);
         let state = self.involve_workload(workload);
         state.replicas = Some(replicas);
+        state.adds_pods = is_scaled_up;
         let is_retained = state.retains_claims;
         self.involve_replica_claims(workload);
         if !is_scaled_down {

@@ -3,6 +3,10 @@
 //! This is the only place that decides which data is at risk. `what-if` prints the [`Effects`] of
 //! its action, and every fix of `why` takes its precautions and cautions from them.
 //!
+//! For every writable persistent mount of every pod that starts or moves, it compares where the
+//! data is with what the pod gets. [`Effects::missing_data`] has the mounts for which the result is
+//! neither [`Comparison::Same`] nor [`Comparison::New`].
+//!
 //! The analysis needs no complete cluster, so it works on a paste too. It assumes that every change
 //! completes and that every pod can be scheduled. Whether that is so is a question for the
 //! simulator, whose callers add the pods that they saw stop as further changes. A policy that the
@@ -24,14 +28,20 @@
 
 mod analysis;
 mod availability;
+mod binding;
+mod location;
 mod loss;
+mod missing;
+mod mounts;
+mod others;
 mod storage;
 mod unobserved;
 
 pub use availability::{Outage, Reversal};
-pub use loss::{
-    Loss, LossCause, LossKind, concurrent_writers, describe_empty_volumes, rebind_instructions,
-};
+pub use location::{Comparison, NamedSpec, Relocation, relocations};
+pub use loss::{Loss, LossCause, LossKind, concurrent_writers, rebind_instructions};
+pub use missing::{Data, MissingData};
+pub use mounts::missing_at_start;
 pub use unobserved::Unobserved;
 
 use analysis::Analysis;
@@ -50,7 +60,12 @@ pub enum Change {
     /// shows no status. It has to precede the changes to the object.
     AssumePending(ObjectRef),
     /// Whatever blocks this pod, PVC, PV or workload is removed, so that the workload can go on.
+    /// For a node, a StorageClass or a namespace, that goes for whatever waits for it.
     Unblock(ObjectRef),
+    /// This pod, or the pods of this workload, get other scheduling constraints.
+    Place(ObjectRef, Placement),
+    /// A node is added.
+    AddNode,
     /// The pods of this object are deleted at once.
     Stop(ObjectRef),
     /// The pods of this object are evicted, as fast as their PodDisruptionBudgets allow.
@@ -92,9 +107,23 @@ pub enum Change {
     RecreateVolume(VolumeRef),
     /// A PV gets the reclaim policy `Retain`.
     Retain(VolumeRef),
-    /// The `claimRef` of a PV is set to just the namespace and name of its PVC. Several for one
-    /// PVC stand for a choice that the user makes, so none of them counts as stranded.
+    /// The `claimRef` of a PV is set to just the namespace and name of its PVC.
     Reserve(VolumeRef),
+    /// The `volumeClaimTemplates` of this StatefulSet get the size of the reserved PVs.
+    FitTemplates(ObjectRef),
+}
+
+/// Where a pod can run after a change to its constraints.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Placement {
+    /// On nodes that it could not use before.
+    Anywhere,
+    /// Only on the node with this `kubernetes.io/hostname`.
+    Host(String),
+    /// Only on the node that the user knows to have its files.
+    WithFiles,
+    /// Where this other pod of its workload can, whose spec it gets.
+    AsPod(ObjectRef),
 }
 
 impl Change {
@@ -107,6 +136,7 @@ impl Change {
         | MayStop(object)
         | Scale(object, _)
         | ScaleBack(object)
+        | FitTemplates(object)
         | RetainClaims(object)) = self
         else {
             return None;
@@ -120,10 +150,13 @@ impl Change {
 pub struct Effects<'s> {
     /// The pods that stop, sorted.
     pub stops: Vec<Stop<'s>>,
-    /// The PVs that are deleted, or whose data their pods no longer get.
+    /// The PVs that are deleted, or that lose their PVC to another PV.
     pub losses: Vec<Loss>,
+    /// The mounts of the pods that start or move which are not known to get their data. Unless
+    /// this is empty, the changes are not safe.
+    pub missing_data: Vec<MissingData>,
     /// The PVCs that are gone or unbound afterwards, and that a pod or a pod template needs.
-    pub bindings: Vec<Binding<'s>>,
+    pub bindings: Vec<Binding>,
     /// Whether a change creates a PV, or has one provisioned.
     pub(crate) creates_volume: bool,
     /// The PVs that lose their PVC but are retained, with nothing reserved.
@@ -167,7 +200,7 @@ pub struct Stop<'s> {
 
 /// The volume that a PVC ends up with.
 #[derive(Clone, Debug)]
-pub struct Binding<'s> {
+pub struct Binding {
     /// The PVC.
     pub claim: ObjectRef,
     /// A pod that needs it, which may not exist yet, or a workload whose template mounts it.
@@ -178,13 +211,6 @@ pub struct Binding<'s> {
     pub after: Destination,
     /// Whether only its name suggests that a StatefulSet creates it again.
     pub is_template_assumed: bool,
-    /// Whether it gets neither an existing PV nor the data of a snapshot or another source.
-    pub is_empty: bool,
-    /// If it gets a new volume, the PVs that may have its data from an earlier PVC: one of its
-    /// name, or one of an installation under another name or in another namespace.
-    pub predecessors: Vec<&'s Volume>,
-    /// If it gets a new volume, the Available PVs that may have its data.
-    pub unused_volumes: Vec<&'s Volume>,
 }
 
 /// Where a PVC ends up.
@@ -192,6 +218,8 @@ pub struct Binding<'s> {
 pub enum Destination {
     /// The existing PV with this name.
     Volume(String),
+    /// Other existing data: a PV that matches the PVC, or a copy of a snapshot or another source.
+    Existing,
     /// A new, empty volume.
     Empty,
     /// Nowhere: the PVC is gone, and nothing creates it again.
@@ -218,11 +246,8 @@ impl<'s> Effects<'s> {
     /// Returns the PVs whose data their pods do not get, or may not, in the same form.
     #[must_use]
     pub fn strands(&self) -> Vec<String> {
-        let unused = self.bindings.iter().flat_map(|it| &it.unused_volumes);
-        format_volumes(
-            self.lost_volumes(false)
-                .chain(unused.map(|it| &it.meta.name)),
-        )
+        let missing = self.missing_data.iter().flat_map(MissingData::volumes);
+        format_volumes(self.lost_volumes(false).chain(missing.map(|it| &it.name)))
     }
 
     fn lost_volumes(&self, is_deletion: bool) -> impl Iterator<Item = &String> {

@@ -1,7 +1,6 @@
 //! A loss of data, and the sentences that describe it.
 
-use crate::{Binding, Effects};
-use std::collections::BTreeSet;
+use crate::{Data, Destination, Effects};
 use tsunagu_convert::text::{format_list, format_pods, list_names};
 use tsunagu_convert::{ObjectRef, VolumeRef};
 use tsunagu_i18n::{Text, localized};
@@ -33,7 +32,7 @@ pub enum LossKind {
     Deleted,
     /// It is deleted as soon as no pod uses its PVC.
     PendingDeletion,
-    /// Its pod starts on another volume.
+    /// Its PVC is replaced by one with another volume.
     Stranded,
 }
 
@@ -61,8 +60,6 @@ pub enum LossCause {
         /// Whether the input omits that policy.
         is_assumed: bool,
     },
-    /// The pod template no longer mounts the PVC.
-    Unmounted,
 }
 
 impl LossKind {
@@ -198,18 +195,19 @@ impl Effects<'_> {
         self.losses.iter().filter(|loss| !loss.is_ephemeral)
     }
 
-    /// Says that the volume that a change creates is empty, unless the description of a loss does.
+    /// Returns whether a PVC gets an empty volume, and nothing says that it had data.
     #[must_use]
-    pub fn describe_new_volume(&self) -> Option<Text> {
-        // The input may not show the PVC that the volume is for.
-        let is_empty = self.bindings.is_empty() || self.bindings.iter().any(|it| it.is_empty);
-        let says_empty = |loss: &Loss| {
-            loss.kind == LossKind::Stranded
-                && loss.cause != LossCause::TerminatingVolume
-                && !loss.has_other_volume
+    pub fn starts_empty(&self) -> bool {
+        let has_data = |claim: &ObjectRef| {
+            self.missing_data.iter().any(|it| match &it.data {
+                Data::Earlier { claim: own, .. } => own == claim,
+                Data::Replaced(volume) => volume.claim == *claim,
+                _ => false,
+            })
         };
-        let is_described = self.persistent_losses().any(says_empty);
-        (self.creates_volume && is_empty && !is_described).then(new_volume_is_empty)
+        let mut empty = (self.bindings.iter()).filter(|it| it.after == Destination::Empty);
+        // The input may not show the PVC that the volume is for.
+        (self.creates_volume && self.bindings.is_empty()) || empty.any(|it| !has_data(&it.claim))
     }
 
     /// Describes each of the [`Effects::shared_disks`].
@@ -248,47 +246,6 @@ impl Effects<'_> {
         let sentences = [(claims, ephemeral), (pods, empty_dirs)].into_iter();
         (sentences.filter_map(|(names, text)| (!names.is_empty()).then_some(text))).collect()
     }
-}
-
-/// Says that a new volume for these unbound or missing PVCs is empty, and guesses which PVs have
-/// their data. Returns `None` if there are no PVCs. A PVC that is the `subject` of the answer is not
-/// named again. `namespace` is as for [`Loss::description`].
-#[must_use]
-pub fn describe_empty_volumes(
-    bindings: &[&Binding<'_>],
-    namespace: &str,
-    subject: Option<&ObjectRef>,
-) -> Option<Text> {
-    let claims = BTreeSet::from_iter(bindings.iter().map(|it| it.claim.name_from(namespace)));
-    let Text { ja, en } = list_names(claims.iter().map(String::as_str));
-    let caution = match claims.len() {
-        0 => return None,
-        1 if subject == Some(&bindings[0].claim) => new_volume_is_empty(),
-        1 => localized!(
-            "プロビジョニングされると、PVC {ja} には新しい空のボリュームが割り当てられます。",
-            "If provisioned, PVC {en} gets a new, empty volume."
-        ),
-        _ => localized!(
-            "プロビジョニングされると、PVC {ja} には新しい空のボリュームが割り当てられます。",
-            "If provisioned, PVCs {en} get new, empty volumes."
-        ),
-    };
-    let volumes = (bindings.iter()).flat_map(|it| it.predecessors.iter().chain(&it.unused_volumes));
-    let volumes = BTreeSet::from_iter(volumes.map(|it| it.meta.name.as_str()));
-    let kind = match volumes.len() {
-        0 => return Some(caution),
-        1 => "PV",
-        _ => "PVs",
-    };
-    let Text { ja, en } = list_names(volumes);
-    Some(caution.and(&localized!(
-        "以前のデータは PV {ja} にあるかもしれません。",
-        "Earlier data may be on {kind} {en}."
-    )))
-}
-
-fn new_volume_is_empty() -> Text {
-    localized!("新しいボリュームは空です。", "A new volume starts empty.")
 }
 
 /// Returns the warning that two pods write to a PV. Only a simulation finds that, as it depends on

@@ -1,36 +1,35 @@
-//! Decides which PVCs go away, what happens to their PVs, and which PV each gets afterwards.
+//! Decides which PVCs go away, and what happens to their PVs.
 //!
 //! Source: Kubernetes v1.36, `pkg/controller/volume/pvcprotection`, `persistentvolume` and
 //! `pkg/controller/statefulset/stateful_pod_control.go`.
 
 use crate::analysis::{Analysis, Fate};
-use crate::{Binding, Destination, Loss, LossCause, LossKind};
-use tsunagu_convert::{ObjectRef, VolumeRef, affinity, mismatches, name_ordinal};
-use tsunagu_model::cluster::Rule;
+use crate::{Destination, Loss, LossCause, LossKind};
+use tsunagu_convert::{ObjectRef, VolumeRef, name_ordinal};
 use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_parser::observed::{
-    Claim, ClaimStatus, Kind, Observation, Pod, PodStatus, Volume, Workload, non_empty, text,
+    Claim, ClaimStatus, Kind, Observation, Pod, PodStatus, Volume, text,
 };
 use tsunagu_parser::unnamed::{Unnamed, is_unnamed};
 
 #[derive(Clone)]
 pub(crate) struct ClaimState<'s> {
-    observed: Option<&'s Claim>,
+    pub(crate) observed: Option<&'s Claim>,
     /// The PV that it is bound to. Its name is [`Unnamed`] if the input does not show it.
     pub(crate) volume: Option<VolumeRef>,
     /// Whether it is known not to exist.
-    is_absent: bool,
+    pub(crate) is_absent: bool,
     /// Why it is deleted, or may be.
     deletion: Option<LossCause>,
     is_ephemeral: bool,
     /// Whether it goes away even if no pod is known to hold it.
     is_unprotected: bool,
-    creation: Option<Creation>,
+    pub(crate) creation: Option<Creation>,
 }
 
 /// How a change creates a PVC.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Creation {
+pub(crate) enum Creation {
     WithOwnSpec,
     MatchingVolume,
 }
@@ -73,8 +72,9 @@ impl<'s> Analysis<'_, 's> {
 
     fn initial_state(&self, claim: &ObjectRef, observed: Option<&'s Claim>) -> ClaimState<'s> {
         let status = observed.and_then(|claim| claim.status.value());
-        let mut earlier = self.index.unbound_volumes(&claim.namespace, &claim.name);
+        let mut earlier = self.index.volumes_naming(claim);
         let is_absent = status.is_none()
+            && !self.pending.contains(claim)
             && (earlier.next().is_some() || self.input.lacks_claim(&claim.namespace, &claim.name));
         let name = observed.and_then(|claim| text(&claim.volume));
         let is_unbound = is_absent
@@ -111,7 +111,7 @@ impl<'s> Analysis<'_, 's> {
     }
 
     /// Returns the StatefulSet that creates a PVC, and the template that it uses.
-    fn template_of(&self, claim: &ObjectRef) -> Option<(ObjectRef, &'s Claim)> {
+    pub(crate) fn template_of(&self, claim: &ObjectRef) -> Option<(ObjectRef, &'s Claim)> {
         let (prefix, _) = claim.name.rsplit_once('-')?;
         name_ordinal(&claim.name)?;
         prefix.match_indices('-').find_map(|(end, _)| {
@@ -194,7 +194,7 @@ impl<'s> Analysis<'_, 's> {
 
     /// Returns whether a PVC belongs to a replica of a StatefulSet. Without the manifest of that,
     /// its name decides.
-    fn is_of_replica(&self, set: &ObjectRef, claim: &ObjectRef) -> bool {
+    pub(crate) fn is_of_replica(&self, set: &ObjectRef, claim: &ObjectRef) -> bool {
         if let Some((owner, _)) = self.template_of(claim) {
             return owner == *set;
         }
@@ -231,8 +231,7 @@ impl<'s> Analysis<'_, 's> {
     }
 
     pub(crate) fn reserve(&mut self, volume: &VolumeRef) {
-        let previous = (self.reserved).insert(volume.claim.clone(), volume.name.clone());
-        self.candidates.extend(previous);
+        (self.reserved).insert(volume.claim.clone(), volume.name.clone());
     }
 
     /// Involves the Terminating PVCs whose last user may be among the pods that stop.
@@ -303,9 +302,7 @@ impl<'s> Analysis<'_, 's> {
                 cause,
                 volume: volume.clone(),
                 is_ephemeral: claim.is_some_and(|claim| claim.is_ephemeral),
-                has_other_volume: cause == LossCause::Unmounted
-                    || claim.is_some_and(|it| it.creation == Some(Creation::MatchingVolume))
-                    || (self.reserved.get(&volume.claim)).is_some_and(|it| *it != volume.name),
+                has_other_volume: false,
                 same_disk_as: None,
                 is_policy_assumed: observed.is_none_or(|volume| volume.reclaim.is_none()),
             });
@@ -314,10 +311,15 @@ impl<'s> Analysis<'_, 's> {
 
     /// Records what happens to each involved PVC and its PVs.
     pub(crate) fn record_storage(&mut self) {
+        let mut awaits_ephemeral = false;
         for (claim, state) in self.claims.clone() {
             let is_removed = self.is_removed(&claim, &state);
             let is_free = is_removed || state.volume.is_none();
-            let binding = (is_free && !state.is_ephemeral)
+            let mut users = self.index.consumers(&claim.namespace, &claim.name);
+            let is_persistent =
+                !state.is_ephemeral && !users.any(|pod| pod.ephemeral.contains(&claim.name));
+            awaits_ephemeral |= !is_persistent && state.volume.is_none();
+            let binding = (is_free && is_persistent)
                 .then(|| self.binding(&claim, &state, is_removed))
                 .flatten();
             let after = binding.as_ref().map(|binding| &binding.after);
@@ -340,25 +342,22 @@ impl<'s> Analysis<'_, 's> {
                 let volume = VolumeRef::from_volume(volume);
                 self.record_deletion(&volume, LossKind::Deleted, LossCause::Released);
             }
-            let earlier = Vec::from_iter(self.index.unbound_volumes(&claim.namespace, &claim.name));
-            let gets_other =
-                state.volume.is_none() && after.is_some_and(|it| *it != Destination::Missing);
-            for volume in earlier {
-                let reference = VolumeRef::from_volume(volume);
-                if volume.is_released() {
-                    self.record_deletion(&reference, LossKind::Deleted, LossCause::Released);
-                }
-                let is_chosen = after == Some(&Destination::Volume(reference.name.clone()));
-                let is_candidate =
-                    self.candidates.contains(&reference.name) && after != Some(&Destination::Empty);
-                if gets_other && !is_chosen && !is_candidate {
-                    self.record(&reference, LossKind::Stranded, LossCause::Released);
-                }
+            for volume in self
+                .index
+                .volumes_naming(&claim)
+                .filter(|it| it.is_released())
+            {
+                let volume = VolumeRef::from_volume(volume);
+                self.record_deletion(&volume, LossKind::Deleted, LossCause::Released);
+            }
+            if is_persistent && (binding.is_some() || !is_free) {
+                self.compare_volume(&claim, state.volume.as_ref(), binding.as_ref());
             }
             self.effects.bindings.extend(binding);
         }
-        self.record_unmounted_volumes();
         self.record_losses_of_shared_disks();
+        // The new volume is then an ephemeral one, which is meant to be empty.
+        self.effects.creates_volume &= !awaits_ephemeral;
     }
 
     /// Extends each deletion to the PVs of the same disk that are not deleted themselves.
@@ -416,11 +415,19 @@ impl<'s> Analysis<'_, 's> {
                 self.record_deletion(volume, LossKind::Deleted, cause);
                 let is_replaced = match after {
                     Some(Destination::Volume(name)) => *name != volume.name,
-                    Some(Destination::Empty) => true,
+                    Some(Destination::Empty | Destination::Existing) => true,
                     _ => state.is_ephemeral && self.is_retained(volume),
                 };
                 if is_replaced {
                     self.record(volume, LossKind::Stranded, cause);
+                    if let Some(loss) = self
+                        .effects
+                        .losses
+                        .iter_mut()
+                        .rfind(|it| it.volume == *volume)
+                    {
+                        loss.has_other_volume = after.is_some_and(|it| *it != Destination::Empty);
+                    }
                 }
                 if self.is_retained(volume) && !is_kept && !state.is_ephemeral {
                     self.effects.released.push(volume.clone());
@@ -446,186 +453,4 @@ impl<'s> Analysis<'_, 's> {
             }
         }
     }
-
-    /// Returns what becomes of a PVC that is gone or unbound, or `None` if nothing needs it.
-    fn binding(
-        &self,
-        claim: &ObjectRef,
-        state: &ClaimState<'s>,
-        is_removed: bool,
-    ) -> Option<Binding<'s>> {
-        if self.deleted_namespaces.contains(&claim.namespace) {
-            return None;
-        }
-        let template = self.template_of(claim);
-        let template = template.filter(|(set, _)| !self.is_surplus(set, &claim.name));
-        let replica = template.as_ref().map(|(_, template)| {
-            let name = &claim.name[template.meta.name.len() + 1..];
-            ObjectRef::new(Kind::Pod, &claim.namespace, name)
-        });
-        let exists = !is_removed && !state.is_absent;
-        let mut sets = self.workloads.keys();
-        let unseen_set =
-            sets.find(|it| self.is_of_replica(it, claim) && !self.is_surplus(it, &claim.name));
-        let user = (replica.or_else(|| self.remaining_user(claim)))
-            .or_else(|| unseen_set.cloned())
-            .or_else(|| self.template_user(claim).filter(|_| !exists))
-            .or_else(|| (exists || state.creation.is_some()).then(|| claim.clone()))?;
-        let is_template_assumed = !exists
-            && state.creation.is_none()
-            && template.is_none()
-            && (unseen_set.is_some() || self.may_have_template(claim, &user));
-        let is_created = state.creation.is_some() || template.is_some() || is_template_assumed;
-
-        let is_from_template = (!exists || state.observed.is_none()) && state.creation.is_none();
-        let spec = (template.map(|(_, template)| template))
-            .filter(|_| is_from_template)
-            .or(state.observed);
-        let mut earlier = self.index.unbound_volumes(&claim.namespace, &claim.name);
-        let reserved = (self.reserved.get(claim))
-            .or_else(|| Some(&earlier.find(|it| !it.is_released())?.meta.name));
-        let can_bind = |name: &&String| {
-            self.input.volumes.get("", name).is_none_or(|volume| {
-                let fits = state.creation == Some(Creation::MatchingVolume)
-                    || spec.is_none_or(|it| fits_reserved(it, volume));
-                fits && !volume.is_terminating()
-            })
-        };
-        let requested =
-            (state.observed.and_then(|claim| non_empty(&claim.volume))).filter(|_| exists);
-        let after = match requested.or(reserved.filter(can_bind).map(String::as_str)) {
-            _ if !exists && !is_created => Destination::Missing,
-            _ if exists && state.observed.is_some_and(|it| self.awaits_new_volume(it)) => {
-                Destination::Empty
-            }
-            Some(name) => Destination::Volume(name.into()),
-            None => Destination::Empty,
-        };
-        let has_source = state.creation == Some(Creation::MatchingVolume)
-            || spec.is_some_and(|it| it.has_data_source);
-        let is_unbound = state.volume.is_none();
-        let gets_existing = matches!(after, Destination::Volume(_))
-            || (is_unbound && spec.is_some_and(|it| self.takes_static_volume(it)));
-        let is_empty = !gets_existing && !has_source;
-        let is_provisioned = is_empty && is_unbound && after == Destination::Empty;
-        let unmatched =
-            (state.observed).filter(|it| is_provisioned && self.index.volume_of(it).is_none());
-        let mut predecessors = Vec::new();
-        if is_provisioned {
-            predecessors.extend(self.index.unbound_volumes(&claim.namespace, &claim.name));
-            predecessors.extend(self.index.predecessors(claim));
-        }
-        Some(Binding {
-            claim: claim.clone(),
-            unused_volumes: unmatched.map_or(Vec::new(), |it| self.index.closest_matches(it)),
-            user,
-            before: state.volume.clone(),
-            after,
-            is_template_assumed,
-            is_empty,
-            predecessors,
-        })
-    }
-
-    /// Returns whether an unbound PVC binds to a PV that matches it. Left to itself it does, unless
-    /// it names another PV or has already been passed to a provisioner. A provisioner also steps in
-    /// if other PVCs take the matching PVs, or if the pod cannot run where those are.
-    fn takes_static_volume(&self, claim: &Claim) -> bool {
-        let matches = self.index.exact_matches(claim);
-        let is_certain = || {
-            let unbound = self.claims.values().filter(|it| it.volume.is_none());
-            let unrestricted = matches.iter().filter(|it| affinity(it).is_none());
-            !self.index.may_provision(claim) || unrestricted.count() >= unbound.count()
-        };
-        // Without the request, the input does not show the spec that the PVs have to match.
-        claim.request.is_some()
-            && !self.effects.creates_volume
-            && non_empty(&claim.volume).is_none()
-            && claim.provisioner.is_none()
-            && !matches.is_empty()
-            && is_certain()
-    }
-
-    /// Returns whether a Pending PVC names a PV that does not exist, so that it can bind only to a
-    /// new one.
-    fn awaits_new_volume(&self, claim: &Claim) -> bool {
-        let is_missing = |name| self.input.would_list(Kind::Pv, name);
-        claim.status.is(ClaimStatus::Pending)
-            && self.index.volume_of(claim).is_none()
-            && non_empty(&claim.volume).is_some_and(is_missing)
-    }
-
-    /// Returns a pod that uses a PVC and stays, or is replaced.
-    fn remaining_user(&self, claim: &ObjectRef) -> Option<ObjectRef> {
-        let users = self.index.users_of(claim).into_iter();
-        let mut users = users.map(|pod| (ObjectRef::from_object(pod), pod));
-        let remains = |(object, pod): &(ObjectRef, &Pod)| {
-            let stops = &self.effects.stops;
-            let stop = stops
-                .binary_search_by(|it| it.pod.cmp(object))
-                .ok()
-                .map(|it| &stops[it]);
-            (stop.and_then(|stop| stop.is_replaced)).unwrap_or(!pod.is_finished())
-        };
-        users.find(remains).map(|(object, _)| object)
-    }
-
-    /// Returns a workload whose pod template mounts a PVC, whether or not it has a pod now.
-    fn template_user(&self, claim: &ObjectRef) -> Option<ObjectRef> {
-        let cron_jobs = self.input.cron_jobs.iter().map(|it| (Kind::CronJob, it));
-        // The template of an owned ReplicaSet or Job is that of its owner, or an outdated one. A
-        // Job that has pods has run, or is represented by them.
-        let is_current = |kind, workload: &Workload| match kind {
-            Kind::ReplicaSet => workload.owner.is_none(),
-            Kind::Job => {
-                let owner = Some((kind, workload.meta.name.as_str()));
-                let users = self.index.users_of(claim);
-                workload.owner.is_none() && users.iter().all(|pod| pod.controller() != owner)
-            }
-            _ => true,
-        };
-        (self.input.all_workloads().chain(cron_jobs))
-            .filter(|(_, it)| it.meta.may_be_in(&claim.namespace))
-            .filter(|(kind, it)| it.template.mounts(&claim.name) && is_current(*kind, it))
-            .map(|(kind, it)| ObjectRef::new(kind, &it.meta.namespace, &it.meta.name))
-            .find(|it| !self.workloads.get(it).is_some_and(|state| state.is_deleted))
-    }
-
-    /// Returns whether a PVC is named after a pod that may belong to a StatefulSet whose manifest
-    /// is not in the input.
-    fn may_have_template(&self, claim: &ObjectRef, user: &ObjectRef) -> bool {
-        let pod = user.find(&self.input.pods);
-        let may_be_stateful = |pod: &Pod| match pod.controller() {
-            Some((kind, _)) => kind == Kind::StatefulSet && self.input.controller_of(pod).is_none(),
-            None => pod.owner.is_none(),
-        };
-        claim.name.ends_with(&format!("-{}", user.name)) && pod.is_some_and(may_be_stateful)
-    }
-
-    /// Records the PVs that a replaced pod mounts, but its current template no longer does.
-    fn record_unmounted_volumes(&mut self) {
-        let replaced = (self.effects.stops.iter()).filter(|stop| stop.is_replaced == Some(true));
-        let mut unmounted = Vec::new();
-        for old in replaced.filter_map(|stop| stop.observed) {
-            if (self.input.controller_of(old)).is_some_and(|owner| !owner.is_source_of(old)) {
-                let new = self.index.replacement(old);
-                let names = old.claim_names().filter(|name| !new.mounts(name));
-                let claims = names.map(|name| ObjectRef::new(Kind::Pvc, &old.meta.namespace, name));
-                let states = claims.filter_map(|claim| self.claims.get(&claim));
-                let persistent = states.filter(|state| !state.is_ephemeral);
-                unmounted.extend(persistent.filter_map(|state| state.volume.clone()));
-            }
-        }
-        for volume in unmounted {
-            self.record(&volume, LossKind::Stranded, LossCause::Unmounted);
-        }
-    }
-}
-
-/// Returns whether a PVC binds to a PV that is reserved for it, as far as the input shows. The
-/// StorageClass and the selector are not compared in that case (`FindMatchingVolume`).
-fn fits_reserved(claim: &Claim, volume: &Volume) -> bool {
-    let is_skipped =
-        |rule: &Rule| matches!(rule, Rule::StorageClassMismatch | Rule::LabelsMismatch);
-    mismatches(claim, volume).iter().all(is_skipped)
 }

@@ -16,7 +16,7 @@ pub struct Unobserved {
     pub namespace: Option<String>,
     /// Whether this namespace is itself being deleted.
     pub namespace_status: Option<String>,
-    /// Whether a Released PV has the data for which an empty volume is created.
+    /// Whether a Released PV has the data of a PVC that gets an empty volume.
     pub released: bool,
 }
 
@@ -44,7 +44,12 @@ impl Analysis<'_, '_> {
 
         let namespace = namespace.or(blind).cloned();
         let namespace_status = holding_up.map(|pod| pod.meta.namespace.clone());
+        // A dump with StorageClasses has the cluster's PVs too, unless its command says otherwise.
+        let has_volumes =
+            input.lists(Kind::Pv) || (input.lists(Kind::StorageClass) && !input.request_known);
+        let released = !has_volumes && self.effects.starts_empty();
         let unobserved = &mut self.effects.unobserved;
+        unobserved.released = released;
         unobserved.all_namespaces = self.is_node_wide && !has_everything;
         if !unobserved.all_namespaces {
             (unobserved.namespace, unobserved.namespace_status) = (namespace, namespace_status);

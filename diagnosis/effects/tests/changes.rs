@@ -144,7 +144,7 @@ metadata: {}";
 }
 
 #[test]
-fn choosing_one_of_two_released_pvs_strands_the_other() {
+fn choosing_one_of_two_released_pvs_settles_where_the_data_is() {
     let second = "- kind: PersistentVolume
   metadata: {name: pv-2}
   spec: {persistentVolumeReclaimPolicy: Retain, claimRef: {namespace: shop, name: data-db-1, uid: '4'}}
@@ -155,5 +155,6 @@ metadata: {}";
         Change::Reserve(volume(1)),
         Change::Scale(object(Kind::StatefulSet, "db"), 2),
     ];
-    assert_eq!(losses(&input, &changes), ["", "pv/pv-2"]);
+    assert_eq!(losses(&input, &changes), ["", ""]);
+    assert_eq!(losses(&input, &changes[1..]), ["", "pv/pv-1 pv/pv-2"]);
 }

@@ -15,11 +15,12 @@ use kube::core::Selector;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::convert::identity;
+use tsunagu_convert::is_same_replica;
 use tsunagu_i18n::Lang;
 use tsunagu_parser::ObservedState;
 use tsunagu_parser::observed::{
-    ApiKind, Claim, ClaimStatus, FormatObject, Kind, Node, Observation, Pod, Volume, is_multi_node,
-    non_empty, text,
+    ApiKind, Claim, ClaimStatus, FormatObject, Kind, MountSource, Node, Observation, Pod, Volume,
+    is_multi_node, non_empty, text,
 };
 use tsunagu_why::{Cause, Diagnostics, Resolution, diagnose_objects};
 
@@ -291,6 +292,7 @@ impl Reader<'_> {
             && pod
                 .claim_names()
                 .all(|name| is_uncontended(state, pod, name))
+            && !may_have_left_data(state, pod)
             && self.diagnose(state).as_ref().is_some_and(is_self_contained);
         !is_independent
     }
@@ -310,8 +312,10 @@ impl Reader<'_> {
         for reason in ["NodeNotReady", "FailedMount", "ProvisioningFailed"] {
             queries.add(Event, Query::Reason(reason));
         }
-        // A workload may need a Terminating PVC again although it has no pod now.
-        if state.claims.iter().any(|claim| claim.is_terminating()) {
+        // A workload may need a Terminating PVC again although it has no pod now. The same
+        // goes for a PVC that seems to be left behind.
+        if state.claims.iter().any(|claim| claim.is_terminating()) || may_have_left_data(state, pod)
+        {
             queries.list(Kind::WORKLOADS);
         }
 
@@ -389,6 +393,22 @@ fn is_uncontended(state: &ObservedState, pod: &Pod, claim_name: &str) -> bool {
         && !has_other_owner
         && volume.meta.deletion_requested_at.is_none()
         && (is_multi_node(&volume.modes) || !is_attached_elsewhere)
+}
+
+/// Returns whether other nodes, or the PVCs of other workloads, may have the data of a pod.
+fn may_have_left_data(state: &ObservedState, pod: &Pod) -> bool {
+    let mut mounts = pod.mounts.iter().filter(|it| it.is_writable);
+    let is_candidate = |volume: &Volume| {
+        let (namespace, name) = volume.claim_ref().unwrap_or_default();
+        let is_replica = || pod.claim_names().any(|own| is_same_replica(own, name));
+        namespace == pod.meta.namespace
+            && match pod.mounts(name) {
+                true => volume.host_path.is_some() && volume.affinity.is_none(),
+                false => volume.is_released() || is_replica(),
+            }
+    };
+    mounts.any(|it| matches!(it.source, MountSource::HostPath(_)))
+        || state.volumes.iter().any(is_candidate)
 }
 
 /// Returns whether neither the causes nor the fixes of the diagnoses involve other pods.

@@ -24,7 +24,7 @@ pub mod unnamed;
 
 pub use observed::ObservedState;
 pub use parse::{Resource, read, read_from};
-pub use redact::redact;
+pub use redact::{redact, redact_unnamed};
 pub use syntax::lines::Lines;
 pub use syntax::time::parse_age;
 pub use tsunagu_manifests::selector;

@@ -2,6 +2,9 @@
 //! error.
 
 mod scanner;
+mod unnamed;
+
+pub use unnamed::redact_unnamed;
 
 use scanner::{Mark, Scanner};
 use std::ops::Range;

@@ -6,7 +6,7 @@ use crate::simulation::{Simulation, covering_budgets};
 use crate::target::{Target, find_override};
 use tsunagu_convert::coverage::{Coverage, Gap};
 use tsunagu_convert::{Index, ordinal, workload_key};
-use tsunagu_effects::{Destination, Effects, Loss, LossCause, Reversal};
+use tsunagu_effects::{Destination, Effects, Reversal};
 use tsunagu_model::cluster::{PodImpact, Taint};
 use tsunagu_parser::observed::{
     ClusterAmbiguity, FormatObject, Kind, Node, Observation, ObservedState, Pod, ResourceQuota,
@@ -323,10 +323,7 @@ pub(crate) fn pod_gaps<'s>(
 /// Returns the effects that the input does not show to be either harmless or harmful.
 pub(crate) fn effect_gaps(index: &Index<'_>, effects: &Effects<'_>) -> Vec<Gap> {
     let mut gaps = effects.failing_calls.clone();
-    let earlier = effects.losses.iter().filter(|loss| is_earlier_data(loss));
-    gaps.extend(earlier.map(|loss| Gap::EarlierData {
-        volume: loss.volume.name.clone(),
-    }));
+    gaps.extend((effects.undescribed_data()).map(|it| Gap::MissingData(it.description(""))));
     gaps.extend(effects.detached.iter().map(|volume| Gap::DeletedVolume {
         volume: volume.meta.name.clone(),
     }));
@@ -353,12 +350,6 @@ pub(crate) fn effect_gaps(index: &Index<'_>, effects: &Effects<'_>) -> Vec<Gap> 
         }
     }
     gaps
-}
-
-/// Returns whether a pod starts without data that it may no longer need: that of a PVC that its
-/// template has dropped, or that an earlier PVC of the same name released.
-pub(crate) fn is_earlier_data(loss: &Loss) -> bool {
-    !loss.kind.is_deletion() && matches!(loss.cause, LossCause::Released | LossCause::Unmounted)
 }
 
 /// Returns a gap if a replica below the ordinal `below` keeps running without one of the volumes of

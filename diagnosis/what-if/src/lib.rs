@@ -353,6 +353,12 @@ fn inconclusive_headline<'g>(mut gaps: impl Iterator<Item = &'g Gap> + Clone) ->
             "Inconclusive: a CSI controller that this needs is not running."
         );
     }
+    if (gaps.clone()).any(|gap| matches!(gap, Gap::MissingData(_))) {
+        return localized!(
+            "判定不能: Pod がデータなしで起動する可能性があります。",
+            "Inconclusive: a pod may start without its data."
+        );
+    }
     if gaps.all(Gap::is_omission) {
         return localized!(
             "判定不能: 入力が不完全です。",

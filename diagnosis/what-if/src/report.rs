@@ -14,7 +14,8 @@ use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::shell::{RETAIN_PATCH, cluster_options, patch, safe_name};
 use tsunagu_convert::text::{describe_blocker, describe_unnamed, format_list, format_time_range};
 use tsunagu_effects::{
-    self as effects, Destination, Effects, Loss, LossCause, LossKind, Reversal, rebind_instructions,
+    self as effects, Data, Destination, Effects, Loss, LossCause, LossKind, Reversal,
+    rebind_instructions,
 };
 use tsunagu_i18n::{Lang, Text, localized};
 use tsunagu_model::cluster::{
@@ -82,9 +83,18 @@ impl Report<'_, '_> {
             gaps.insert(Gap::Scoring);
         }
         gaps.extend(gaps::effect_gaps(self.index, &self.effects));
-        let (losses, earlier): (Vec<&Loss>, Vec<&Loss>) = (self.effects.persistent_losses())
-            .filter(|loss| !gaps::is_earlier_data(loss))
-            .partition(|loss| self.is_caused_by_action(loss));
+        // The sentence about the files says more than that the field is not simulated.
+        for missing in &self.effects.missing_data {
+            if let Data::Files { .. } = missing.data {
+                gaps.remove(&Gap::field(
+                    Kind::Pod,
+                    &missing.pod.name,
+                    "spec.volumes.hostPath",
+                ));
+            }
+        }
+        let (losses, earlier): (Vec<&Loss>, Vec<&Loss>) =
+            (self.effects.persistent_losses()).partition(|loss| self.is_caused_by_action(loss));
         let mut data_loss = Vec::from_iter(losses.iter().map(|loss| loss.description("")));
         data_loss.extend(self.concurrent_writers());
         let blockers = [
@@ -121,9 +131,6 @@ impl Report<'_, '_> {
             };
 
         let mut cautions = self.effects.describe_scratch_data("");
-        let bindings = self.effects.bindings.iter();
-        let passed_over = Vec::from_iter(bindings.filter(|it| !it.unused_volumes.is_empty()));
-        cautions.extend(effects::describe_empty_volumes(&passed_over, "", None));
         cautions.extend(self.effects.describe_shared_disks());
         cautions.extend(self.effects.outages.iter().map(|it| it.description()));
         cautions.extend(earlier.iter().map(|loss| loss.headline()));
@@ -225,17 +232,19 @@ impl Report<'_, '_> {
         let claims = &self.index.observed.claims;
         let bindings = self.effects.bindings.iter();
         let created = bindings.filter(|it| it.before.is_some() || it.claim.find(claims).is_none());
-        let describe = |binding: &effects::Binding<'_>| {
+        let describe = |binding: &effects::Binding| {
             let (claim, user) = (&binding.claim.name, &binding.user.name);
             match &binding.after {
                 Destination::Volume(volume) => Some(localized!(
                     "{user} の PVC {claim} は、PV {volume} にバインドされます。",
                     "PVC {claim} of {user} would bind to PV {volume}."
                 )),
-                Destination::Empty if binding.before.is_none() => Some(localized!(
-                    "{user} の PVC {claim} には、新しいボリュームが割り当てられます。",
-                    "PVC {claim} of {user} would get a new volume."
-                )),
+                Destination::Empty | Destination::Existing if binding.before.is_none() => {
+                    Some(localized!(
+                        "{user} の PVC {claim} には、新しいボリュームが割り当てられます。",
+                        "PVC {claim} of {user} would get a new volume."
+                    ))
+                }
                 _ => None,
             }
         };

@@ -1499,7 +1499,7 @@ fn a_replica_without_the_new_volume_holds_up_a_scale_up() {
 fn a_pod_that_would_not_get_its_data_back_is_not_cleared() {
     assert_vault_is_inconclusive(
         &delete_pod("vault-0"),
-        "without its earlier data",
+        "starts without the data on PV",
         |items| {
             let templates = &mut first(items, "StatefulSet")["spec"]["volumeClaimTemplates"];
             templates[0]["metadata"]["name"] = "renamed".into();
@@ -1516,6 +1516,29 @@ fn a_pod_that_would_not_get_its_data_back_is_not_cleared() {
         let metadata = &mut first(items, "PersistentVolume")["metadata"];
         metadata["deletionTimestamp"] = metadata["creationTimestamp"].clone();
     });
+}
+
+#[test]
+fn a_renamed_or_moved_stateful_set_is_not_cleared_to_start_empty() {
+    let renamed = recorded_dump("what-if-renamed-statefulset");
+    let claim_ref = "name: data-orders-0\n      namespace: orders";
+    let moved = renamed.replace(
+        claim_ref,
+        "name: data-orders-db-0\n      namespace: staging",
+    );
+    let unrelated = renamed.replace(claim_ref, "name: logs-search-3\n      namespace: orders");
+    let start = Action::Scale {
+        namespace: "orders".into(),
+        kind: Kind::StatefulSet,
+        name: "orders-db".into(),
+        replicas: 1,
+    };
+    let predict = |dump: &str| what_if(&read(dump), &start, Lang::En).unwrap();
+    assert_ne!(renamed, moved);
+    for dump in [&renamed, &moved] {
+        assert_verdict(predict(dump), Verdict::Unknown, "pv/pvc-b4253b24");
+    }
+    assert_verdict(predict(&unrelated), Verdict::NoProblemFound, "orders-db-0");
 }
 
 #[test]

@@ -208,10 +208,6 @@ pub(crate) struct Diagnostic {
     /// Whether and when the problem resolves. `None` if that follows from `resolution` and
     /// `recovery_secs`.
     pub(crate) outlook: Option<Text>,
-    /// The caution that a pod may start on an empty volume, which follows the outlook.
-    pub(crate) empty_volume: Option<Text>,
-    /// The PVCs of which `empty_volume` says that a new volume is empty.
-    pub(crate) empty_claims: Vec<ObjectRef>,
     /// The causal chain, from the object to the root cause.
     pub(crate) reasons: Vec<Reason>,
     /// See [`LocalizedDiagnostic::deletes`].
@@ -266,7 +262,7 @@ pub struct LocalizedDiagnostic {
     /// What is blocked, and by what.
     #[serde(rename = "summary")]
     pub headline: String,
-    /// Whether and when the problem resolves, and whether a new volume will be empty.
+    /// Whether and when the problem resolves.
     pub outlook: String,
     /// The causal chain, from the object to the root cause.
     #[serde(rename = "evidence")]
@@ -391,8 +387,6 @@ impl Diagnostic {
             is_likely: false,
             root_cause: None,
             outlook: None,
-            empty_volume: None,
-            empty_claims: Vec::new(),
             reasons: Vec::new(),
             deletes: Vec::new(),
             fixes: Vec::new(),

@@ -26,6 +26,7 @@ use std::fmt::Display;
 use tsunagu_cluster_text as messages;
 use tsunagu_convert::shell::namespace_option;
 use tsunagu_convert::text::{format_object, format_time_range, status_sentence};
+use tsunagu_effects::missing_at_start;
 use tsunagu_i18n::{Lang, Text};
 use tsunagu_model::cluster::{Blocker, Operation, Rule};
 use tsunagu_model::time::Millis;
@@ -1049,6 +1050,12 @@ impl DiagnosticBuilder<'_> {
         let missing = message.and_then(|(message, _)| message.missing_object());
         let mut names = [self.name].into_iter().chain(missing.map(|(_, name)| name));
         if !names.any(is_driver_name) {
+            let pods = self.observed.pods.iter();
+            let mut pods = pods.filter(|it| self.kind == Kind::Pod && it.meta.name == self.name);
+            // Where the pod runs decides whether it gets its files.
+            if pods.any(|pod| !missing_at_start(&self.evidence.index, pod).is_empty()) {
+                return (Cause::NotStorage, Text::default());
+            }
             let verdict = localized!(
                 "ストレージの問題ではありません。",
                 "This is not a storage issue."

@@ -2,27 +2,33 @@
 //! its effects are derived.
 //!
 //! [`claim`], [`pod`] and [`failure`] propose plans that address the root cause, and this module
-//! simulates them to find out whether they work and how long they take. [`catalog`] and [`volume`]
-//! write the plans that are not simulated. Every plan then passes through [`safety`], which adds
-//! what its effects call for, and has [`script`] write its steps.
+//! simulates them to find out whether they work and how long they take. A plan that leaves
+//! data behind gets a variant from [`earlier_data`] or [`node_files`] that does not. The plans of
+//! [`catalog`] and [`volume`] are simulated in [`rehearsal`]. Every plan passes through [`safety`],
+//! which adds what its effects call for, and has [`script`] write its steps.
 
 mod catalog;
 mod claim;
 mod context;
+mod earlier_data;
 mod estimate;
 mod failure;
+mod node_files;
 mod pod;
+mod rehearsal;
 mod safety;
 mod script;
+mod shown;
 mod simulation;
+mod trial;
 mod volume;
 
+pub(crate) use earlier_data::{question, return_to_earlier_data};
 pub(crate) use estimate::qualify_recovery;
 pub(crate) use safety::Fix;
+pub(crate) use shown::{CheckedDiagnostic, check_all, check_diagnostics};
 pub(crate) use simulation::Simulation;
-pub(crate) use volume::{
-    assign_volume, equal_candidates, reclaim, recreate_volumes, return_to_released,
-};
+pub(crate) use volume::{equal_candidates, recreate_volumes};
 
 use crate::diagnostic::action::Action;
 use crate::diagnostic::plan::{Intent, PlannedStep, Simulated};
@@ -31,13 +37,13 @@ use crate::hypothesis::Question;
 use crate::simulation::{Outcome, Resolution};
 use crate::text::localized;
 use context::Context;
-use simulation::Trial;
+use trial::Trial;
 use tsunagu_convert::text::describe_unnamed;
 use tsunagu_convert::{Index, ObjectRef};
 use tsunagu_effects::{Change, Effects, LossCause, concurrent_writers};
 use tsunagu_i18n::Text;
-use tsunagu_model::cluster::Eta;
-use tsunagu_parser::observed::{FormatObject, Kind, ObservedState};
+use tsunagu_model::cluster::{Blocker, Eta};
+use tsunagu_parser::observed::{FormatObject, Kind};
 
 /// The maximum number of causes that one fix may address.
 const MAX_CAUSES: usize = 3;
@@ -55,66 +61,6 @@ impl Confidence {
     fn allows<'a>(self, actions: impl IntoIterator<Item = &'a Action>) -> bool {
         self == Confidence::Certain || !actions.into_iter().any(is_risky)
     }
-}
-
-/// A diagnostic whose plans have passed the safety check. Only this can be localized.
-pub(crate) struct CheckedDiagnostic {
-    pub(crate) diagnostic: Diagnostic,
-    pub(crate) fixes: Vec<Fix>,
-}
-
-/// Runs the safety check on the diagnostics that will be shown.
-pub(crate) fn check_diagnostics(
-    observed: &ObservedState,
-    diagnostics: Vec<Diagnostic>,
-) -> Vec<CheckedDiagnostic> {
-    let index = Index::new(observed);
-    let check = |diagnostic| CheckedDiagnostic {
-        fixes: check_all(&index, &diagnostic),
-        diagnostic,
-    };
-    diagnostics.into_iter().map(check).collect()
-}
-
-/// Returns the fixes of a diagnostic as they are shown. If none of them keeps the data that is at
-/// risk, the first one does only that.
-pub(crate) fn check_all(index: &Index<'_>, diagnostic: &Diagnostic) -> Vec<Fix> {
-    let subject = diagnostic.subject();
-    let plans = expand_rules(index, diagnostic)
-        .into_iter()
-        .map(|plan| Plan {
-            announced_claims: diagnostic.empty_claims.clone(),
-            ..plan
-        });
-    let mut fixes = Vec::from_iter(plans.map(|plan| Fix::check(index, &subject, plan)));
-    if diagnostic.resolution != Resolution::Healthy && fixes.first().is_none_or(Fix::loses_data) {
-        let follow_up = localized!(
-            "もう一度診断します。ここまでの手順でデータは保護されますが、復旧するとは限りません。",
-            "Run the diagnosis again. The steps above protect the data, but may not be enough to recover."
-        );
-        let follow_up = (!fixes.is_empty()).then_some(follow_up);
-        fixes.splice(..0, Fix::precautions(index, &subject, follow_up));
-    }
-    fixes
-}
-
-/// Returns the plans of a diagnostic, with the steps and the alternatives of its catalog rule.
-fn expand_rules(index: &Index<'_>, diagnostic: &Diagnostic) -> Vec<Plan> {
-    let mut plans = Vec::new();
-    for plan in diagnostic.fixes.iter().cloned() {
-        let (plan, alternatives) = match plan.rule {
-            Some(rule) => catalog::follow_rule(plan, rule, diagnostic, index),
-            None => (plan, Vec::new()),
-        };
-        // An alternative is in the short answer only along with the fix that it replaces.
-        let is_conditional = plans.is_empty();
-        plans.push(plan);
-        plans.extend(alternatives.into_iter().map(|plan| Plan {
-            is_conditional,
-            ..plan
-        }));
-    }
-    plans
 }
 
 /// Returns the fixes that resolve a problem or speed up its recovery, least harmful first.
@@ -185,7 +131,8 @@ pub(crate) fn announce_data_loss(
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Harm {
     deletes_volume: bool,
-    replaces_volume: bool,
+    /// The number of mounts that may not get their data.
+    missing_data: usize,
     intent: Intent,
     risks_corruption: bool,
     /// Whether any data is lost, including that of ephemeral volumes.
@@ -212,14 +159,11 @@ impl Candidate {
 
     fn harm(&self) -> Harm {
         let fix = &self.fix;
-        let loses = |is_deletion| {
-            let mut losses = fix.losses().iter();
-            losses.any(|loss| !loss.is_ephemeral && loss.kind.is_deletion() == is_deletion)
-        };
+        let mut losses = fix.losses().iter();
         Harm {
-            deletes_volume: loses(true),
+            deletes_volume: losses.any(|loss| !loss.is_ephemeral && loss.kind.is_deletion()),
             intent: self.proposed.intent,
-            replaces_volume: loses(false) || fix.leaves_volume_unused(),
+            missing_data: fix.missing_data().len(),
             risks_corruption: !self.trial.corrupted.is_empty() || self.proposed.needs_fencing(),
             has_any_loss: !fix.losses().is_empty() || !self.trial.corrupted.is_empty(),
             stays_stuck: !self.recovers(),
@@ -288,7 +232,7 @@ fn merge_restart_with_fencing(candidates: &mut Vec<Candidate>) {
 impl Context<'_> {
     /// Returns the plans that might address the root cause.
     fn proposals(&self) -> Vec<Plan> {
-        let mut plans = Vec::from_iter(self.reclaim_own_volume());
+        let mut plans = Vec::new();
         match self.outcome.root_blocker() {
             Some(blocker) => {
                 self.propose_for_failure(blocker, &mut plans);
@@ -324,7 +268,24 @@ impl Context<'_> {
                 }
             }
         }
+        let mut abandons_data = false;
+        let variants = self.with_their_data(&candidates, confidence);
+        let replaced = Vec::from_iter(
+            variants
+                .iter()
+                .filter(|it| it.recovers())
+                .map(|it| it.proposed.clone()),
+        );
+        candidates.splice(..0, variants);
         candidates.sort_by_key(Candidate::harm);
+        // Of the plans that are also offered with their data, one is enough without it.
+        candidates.retain(|it| {
+            it.fix.missing_data().is_empty()
+                || !replaced
+                    .iter()
+                    .any(|variant| variant.includes(&it.proposed) && !it.proposed.includes(variant))
+                || !std::mem::replace(&mut abandons_data, true)
+        });
 
         // If no fix both preserves data and recovers the workload, show the least harmful partial
         // fix as a first step.
@@ -339,7 +300,10 @@ impl Context<'_> {
                 better.proposed.intent == candidate.proposed.intent
                     && candidate.proposed.includes(&better.proposed)
             });
-            let is_first_step = rank == 0 && needs_first_step && keeps_data(&candidate);
+            let is_first_step = rank == 0
+                && needs_first_step
+                && keeps_data(&candidate)
+                && self.changes_cause(&candidate);
             if !redundant && (self.speeds_up_recovery(&candidate) || is_first_step) {
                 shown.push(candidate);
             }
@@ -352,6 +316,47 @@ impl Context<'_> {
             .collect()
     }
 
+    /// Returns the candidates that first give the pods the data that `candidates` leave behind.
+    fn with_their_data(&self, candidates: &[Candidate], confidence: Confidence) -> Vec<Candidate> {
+        let nothing = self.simulate_as_is(Plan::from_actions([]));
+        let (mut alone, mut combined) = (Vec::<Plan>::new(), Vec::new());
+        for candidate in candidates.iter().chain(&nothing) {
+            let volumes = earlier_data::return_missing(self.index, &candidate.fix, &self.subject());
+            let files = self.return_to_files(&candidate.fix);
+            let Some(first) = volumes.into_iter().chain(files).reduce(Plan::then) else {
+                continue;
+            };
+            let missing = candidate.fix.missing_data().len();
+            if candidate.proposed.intent == Intent::KeepData && candidate.recovers() {
+                combined.push((first.clone().then(candidate.proposed.clone()), missing));
+            }
+            if alone.iter().all(|it| it.actions() != first.actions()) {
+                alone.push(first);
+            }
+        }
+        let plans = alone.into_iter().map(|it| (it, usize::MAX)).chain(combined);
+        let plans = plans.filter(|(plan, _)| confidence.allows(plan.iter()));
+        let variants = plans.filter_map(|(plan, missing)| {
+            let variant = self.simulate(plan)?;
+            let variant = self
+                .extend(&variant, &[], confidence, MAX_CAUSES - 1)
+                .unwrap_or(variant);
+            (variant.fix.missing_data().len() < missing).then_some(variant)
+        });
+        variants.collect()
+    }
+
+    /// Returns whether a diagnosis of the state after a plan would have another headline.
+    fn changes_cause(&self, candidate: &Candidate) -> bool {
+        let cause = |outcome: &Outcome| {
+            let Blocker { rule, refs, .. } = outcome.root_blocker()?;
+            Some((*rule, refs.claim, refs.volume, refs.node))
+        };
+        (candidate.trial.stuck.as_ref()).is_none_or(|(world, goal)| {
+            cause(&self.outcome.with_state(world.clone(), *goal)) != cause(self.outcome)
+        })
+    }
+
     /// Simulates a plan. If it fails only because of a ResourceQuota, prepends a step that raises
     /// the quota, so that no pod is deleted while its replacement would be rejected.
     fn simulate(&self, proposed: Plan) -> Option<Candidate> {
@@ -362,7 +367,10 @@ impl Context<'_> {
         let raised = self
             .raise_quotas()
             .and_then(|raise| self.simulate_as_is(raise.then(proposed)));
-        raised.filter(Candidate::recovers).or(as_proposed)
+        match as_proposed {
+            Some(as_proposed) => raised.filter(Candidate::recovers).or(Some(as_proposed)),
+            None => raised,
+        }
     }
 
     /// Adds the protective steps to a plan and simulates it. Returns `None` if a step fails.
@@ -374,12 +382,6 @@ impl Context<'_> {
             changes: self.simulated_changes(&actions, &after),
             ..Simulated::default()
         });
-        // The plan decides about the PVC that it is for.
-        let own = (self.outcome.root_blocker()).and_then(|it| self.claim(self.claim_to_fix(it)?));
-        let released = own.map(|it| self.index.released_volumes(&it.meta.namespace, it.name()));
-        let released = released.into_iter().flatten();
-        proposed.abandoned = released.map(|pv| pv.meta.name.clone()).collect();
-
         let fix = Fix::check(self.index, &self.subject(), proposed.clone());
         let trial = Trial::run(self.outcome, fix.actions())?;
         Some(Candidate {

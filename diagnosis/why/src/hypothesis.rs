@@ -19,6 +19,7 @@ mod provisioning;
 mod question;
 mod scheduling;
 
+pub(crate) use manifests::MAX_PODS;
 pub(crate) use question::Question;
 
 use crate::evidence::{Evidence, KnownError, Subject};

@@ -2,7 +2,7 @@
 
 mod data;
 mod drain;
-mod empty_volume;
+mod earlier_data;
 mod etcd;
 mod grouping;
 mod healthy;
@@ -104,8 +104,9 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
         });
         diagnostics.extend(
             released
-                .take(MAX_DIAGNOSTICS)
-                .map(|it| data::report_released(&evidence.index, it)),
+                .map(|it| earlier_data::report_released(&evidence.index, it))
+                .filter(|it| it.resolution != Resolution::Healthy)
+                .take(MAX_DIAGNOSTICS),
         );
     }
     if diagnostics.is_empty() {
@@ -124,9 +125,7 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
         diagnostics.extend(last_resort::diagnose_api_server(observed));
     }
     sort_by_severity(&mut diagnostics);
-    let mut diagnostics = grouping::group_by_root_cause(&evidence, diagnostics);
-    empty_volume::announce(&evidence, &mut diagnostics);
-    diagnostics
+    grouping::group_by_root_cause(&evidence, diagnostics)
 }
 
 /// Returns whether a diagnostic has neither a cause nor a known error.

@@ -24,7 +24,7 @@ confirm:
   ja: volumeClaimTemplates、selector、serviceName、podManagementPolicy を新しいマニフェストと比べます。
 fix:
   en: >-
-    To keep the change, recreate the StatefulSet. If you increased the size, first expand each PVC,
+    To keep the change, recreate the StatefulSet. For a larger size, first expand each PVC,
     which needs allowVolumeExpansion: true.
   ja: 変更を反映するには、StatefulSet を再作成します。サイズを増やした場合は、先に各 PVC を拡張します(allowVolumeExpansion が必要です)。
   action: expand-pvc
@@ -32,7 +32,7 @@ then:
   - en: Save the StatefulSet.
     ja: StatefulSet を保存します。
     command: kubectl get statefulset STATEFULSET_NAME -n NAMESPACE -o yaml > statefulset-STATEFULSET_NAME.yaml
-  - en: Delete only the StatefulSet, keeping its pods and PVCs. Then apply your change again.
+  - en: Delete only the StatefulSet, keeping its pods and PVCs. Then reapply your change.
     ja: Pod と PVC を残して StatefulSet だけを削除し、変更をもう一度適用します。
     risky: true
     command: kubectl delete statefulset STATEFULSET_NAME -n NAMESPACE --cascade=orphan --timeout=1m

@@ -124,9 +124,7 @@ causes:
       - 'SecurityGroup'
       - 'TencentCloud'
     summary:
-      en: >-
-        EC2 denied the EBS volume request because the IAM role that the EBS driver uses lacks
-        permission.
+      en: EC2 denied the EBS volume request because the driver's IAM role lacks permission.
       ja: EBS ドライバーが使う IAM ロールに権限がないため、EC2 が EBS ボリュームの操作を拒否しました。
     confirm:
       command: kubectl describe pods -n kube-system -l app=ebs-csi-controller | grep -e AWS_ROLE_ARN -e AWS_CONTAINER_CREDENTIALS_FULL_URI

@@ -433,8 +433,8 @@ causes:
       command: helm install nfs-provisioner nfs-subdir-external-provisioner --repo https://kubernetes-sigs.github.io/nfs-subdir-external-provisioner -n kube-system --set nfs.server=NFS_SERVER,nfs.path=EXPORT_PATH,storageClass.create=false,storageClass.provisionerName=PROVISIONER_NAME
     then:
       - en: >-
-          If its pod is in ContainerCreating, fix that pod's mount error, such as a missing NFS
-          client. If it is Running, check that it uses that name, and read its log.
+          If it is ContainerCreating, fix its mount error, often a missing NFS client. If it is
+          Running, check its name and its log.
         ja: Pod が ContainerCreating であれば、NFS クライアントがないなど、その Pod のマウントエラーを解消します。Running であれば、その名前を使っているか確かめ、ログを確認します。
     values:
       PROVISIONER_NAME: 'external provisioner "*"'

@@ -8,9 +8,9 @@ overrides:
   - vsphere-no-shared-datastore
 summary:
   en: >-
-    The vSphere driver cannot provision the volume, likely because it still refers to a node VM that
-    was deleted or replaced.
-  ja: vSphere ドライバーがボリュームをプロビジョニングできません。削除または置き換えられたノードの VM をまだ参照している可能性があります。
+    The vSphere driver cannot provision the volume, likely because its cache still has a node VM
+    that was deleted or replaced.
+  ja: vSphere ドライバーがボリュームをプロビジョニングできません。削除または置き換えられたノードの VM がキャッシュに残っている可能性があります。
 explanation:
   en: >-
     To find a datastore that all nodes share, the driver queries every node's VM. The query fails if

@@ -6,11 +6,12 @@ use crate::fix::{Candidate, remove};
 use crate::helm;
 use crate::report::{CheckRule, Step};
 use std::collections::{HashMap, HashSet};
-use std::path::Path;
 use tsunagu_convert::manifests::group::{self, Group, object_key};
-use tsunagu_convert::manifests::mounts::{self, Mount};
+use tsunagu_convert::manifests::mounts;
+use tsunagu_effects::{Comparison, NamedSpec, Relocation, relocations};
 use tsunagu_i18n::localized;
-use tsunagu_parser::unapplied::{FieldPath, Manifest};
+use tsunagu_parser::observed::MountSource;
+use tsunagu_parser::unapplied::{FieldPath, Manifest, Spec};
 
 /// The labels that Helm's conventions, old and new, give the version of a chart or application.
 const VERSION_LABELS: [&str; 3] = ["helm.sh/chart", "chart", "app.kubernetes.io/version"];
@@ -65,9 +66,8 @@ pub(super) fn version_labels(workload: &Manifest) -> Option<Mistake<'_>> {
     })
 }
 
-/// Returns the PVCs that nothing mounts after an upgrade, and whose workload gets an empty volume in
-/// their place.
-pub(super) fn abandoned_claims<'m>(all: &Group<'m>) -> Vec<Mistake<'m>> {
+/// Returns the data that the pods of a workload no longer find after an upgrade.
+pub(super) fn abandoned_data<'m>(all: &Group<'m>) -> Vec<Mistake<'m>> {
     let Some(previous) = &all.previous else {
         return Vec::new();
     };
@@ -75,39 +75,83 @@ pub(super) fn abandoned_claims<'m>(all: &Group<'m>) -> Vec<Mistake<'m>> {
         installed: group::by_key(previous),
         current: group::by_key(&all.current),
         old_claims: mounted_claims(previous),
+        new_claims: mounted_claims(&all.current),
     };
-    let new_claims = mounted_claims(&all.current);
     let mut mistakes = Vec::new();
     let mut seen = HashSet::new();
     for old in scalable_workloads(previous) {
-        for mount in mounts::mounts(old) {
-            let key = (old.namespace(), mount.claim.clone());
-            if new_claims.contains(&key) || !seen.insert(key) {
+        let successors = scalable_workloads(&all.current).filter(|it| upgrade.replaces(it, old));
+        for new in successors {
+            let [old_name, new_name] = [old, new].map(first_pod);
+            let Some((before, after)) = spec(old, &old_name).zip(spec(new, &new_name)) else {
                 continue;
-            }
-            let successors =
-                scalable_workloads(&all.current).filter(|new| upgrade.replaces(new, old));
-            let mut replacements =
-                successors.filter_map(|new| Some((new, upgrade.empty_mount(new, old, &mount)?)));
-            let claim =
-                upgrade
-                    .installed
-                    .get(&("PersistentVolumeClaim", old.namespace(), &mount.claim));
-            let owner = *claim.unwrap_or(&old);
-            if let Some((new, field)) = replacements.next()
-                && !upgrade.deletes_claims_of(owner)
-            {
-                mistakes.push(Mistake {
-                    installed: Some(owner),
-                    ..abandoned(new, field, mount.claim.clone())
-                });
+            };
+            for moved in relocations(before, after) {
+                let claim = before.claim_of(moved.old);
+                let new_claim = moved.new.and_then(|it| after.claim_of(it));
+                let key = (
+                    "PersistentVolumeClaim",
+                    old.namespace(),
+                    claim.as_deref().unwrap_or(""),
+                );
+                let owner = *upgrade.installed.get(&key).unwrap_or(&old);
+                let is_mounted = (claim.clone())
+                    .is_none_or(|it| upgrade.new_claims.contains(&(old.namespace(), it)));
+                // The volume stays with the workload, which looks for its data somewhere else.
+                let is_in_reach = moved.comparison == Comparison::Unknown
+                    || (claim == new_claim && moved.new.is_some());
+                let is_abandoned = (is_in_reach || !is_mounted || claim.is_none())
+                    && (new.name() == old.name()
+                        || moved.new.is_some_and(|it| it.path == moved.old.path))
+                    && (is_in_reach || new_claim.is_none_or(|it| upgrade.starts_empty(new, it)))
+                    && !upgrade.deletes_claims_of(owner);
+                let data = claim.clone().unwrap_or_else(|| moved.old.path.clone());
+                if is_abandoned && seen.insert((old.namespace(), data)) {
+                    mistakes.push(Mistake {
+                        installed: Some(owner),
+                        ..match claim {
+                            Some(claim) if !is_mounted => unmounted(new, &moved, claim),
+                            claim => misplaced(new, &moved, claim),
+                        }
+                    });
+                }
             }
         }
     }
     mistakes
 }
 
-fn abandoned(workload: &Manifest, field: FieldPath, claim: String) -> Mistake<'_> {
+/// Returns the name of the first pod of a StatefulSet, after which its PVCs are named.
+fn first_pod(workload: &Manifest) -> String {
+    let start = workload.text(&"spec.ordinals.start".into()).unwrap_or("0");
+    format!("{}-{start}", workload.name())
+}
+
+fn spec<'a>(workload: &'a Manifest, name: &'a str) -> Option<NamedSpec<'a>> {
+    let Spec::Workload(_, workload) = &workload.spec else {
+        return None;
+    };
+    let spec = &workload.template;
+    Some(NamedSpec { spec, name })
+}
+
+/// Returns the entry in `volumeMounts` that takes the place of a mount, or else the last container.
+fn replacement(workload: &Manifest, moved: &Relocation<'_>) -> FieldPath {
+    let containers = mounts::containers(workload);
+    let entries = containers
+        .iter()
+        .flat_map(|it| workload.items(it.join("volumeMounts")));
+    let has = |entry: &FieldPath, key, value: &str| workload.text(&entry.join(key)) == Some(value);
+    let is_replacement = |entry: &FieldPath| match moved.new {
+        Some(new) => has(entry, "name", &new.volume) && has(entry, "mountPath", &new.path),
+        None => has(entry, "name", &moved.old.volume),
+    };
+    let entry = entries.filter(is_replacement).last();
+    entry.or(containers.last().cloned()).unwrap_or_default()
+}
+
+/// Reports a PVC that nothing mounts after the upgrade.
+fn unmounted<'m>(workload: &'m Manifest, moved: &Relocation<'_>, claim: String) -> Mistake<'m> {
     let object = describe(workload);
     let message = localized!(
         "アップグレード後の {object} は、PVC {claim} のデータではなく空のディレクトリで起動します",
@@ -117,6 +161,7 @@ fn abandoned(workload: &Manifest, field: FieldPath, claim: String) -> Mistake<'_
         "PVC {claim} をマウントしなくなります",
         "no longer mounts PVC {claim}"
     );
+    let field = replacement(workload, moved);
     Mistake {
         step: Step::Upgrade,
         note: Some(localized!(
@@ -124,6 +169,49 @@ fn abandoned(workload: &Manifest, field: FieldPath, claim: String) -> Mistake<'_
             "Keep mounting PVC {claim}, or copy its data before the new pods start."
         )),
         claim: Some(claim),
+        ..Mistake::new(CheckRule::PvcAbandoned, workload, field, message, label)
+    }
+}
+
+/// Reports data that is no longer at its path, because of a `subPath`, a `mountPath` or a
+/// `hostPath`.
+fn misplaced<'m>(
+    workload: &'m Manifest,
+    moved: &Relocation<'_>,
+    claim: Option<String>,
+) -> Mistake<'m> {
+    let (object, old) = (describe(workload), moved.old);
+    let path = &old.path;
+    let message = localized!(
+        "アップグレード後の {object} は、{path} にあったデータをそこに見つけられません",
+        "After the upgrade, {object} no longer finds its data at {path}"
+    );
+    let mut source = match (&claim, &old.source) {
+        (Some(claim), _) => format!("PVC {claim}"),
+        (_, MountSource::HostPath(path)) => format!("hostPath {path}"),
+        _ => old.volume.clone(),
+    };
+    if !old.sub_path.is_empty() {
+        source += &format!(" (subPath {})", old.sub_path);
+    }
+    let label = localized!(
+        "以前は {source} が {path} にマウントされていました",
+        "{source} was mounted at {path}"
+    );
+    let field = replacement(workload, moved);
+    Mistake {
+        step: Step::Upgrade,
+        assumption: (moved.comparison == Comparison::Unknown).then(|| {
+            localized!(
+                "アプリケーションは、引き続き {path} を使います。",
+                "The application still looks for its data at {path}."
+            )
+        }),
+        note: Some(localized!(
+            "以前のマウントを維持するか、新しい Pod が起動する前にデータを移動してください。",
+            "Keep the earlier mount, or move the data before the new pods start."
+        )),
+        claim,
         ..Mistake::new(CheckRule::PvcAbandoned, workload, field, message, label)
     }
 }
@@ -148,6 +236,7 @@ struct Upgrade<'m> {
     installed: HashMap<group::ObjectKey<'m>, &'m Manifest>,
     current: HashMap<group::ObjectKey<'m>, &'m Manifest>,
     old_claims: HashSet<(&'m str, String)>,
+    new_claims: HashSet<(&'m str, String)>,
 }
 
 impl Upgrade<'_> {
@@ -169,46 +258,6 @@ impl Upgrade<'_> {
         object_key(new) == object_key(old)
             || !self.current.contains_key(&object_key(old))
                 && !self.installed.contains_key(&object_key(new))
-    }
-
-    /// Returns the mount of an empty volume with which `new` replaces a mount of `old`. It has the
-    /// same path or, if the workload keeps its name, is a new PVC at any path. If nothing is mounted
-    /// around that path any more, returns the container.
-    fn empty_mount(&self, new: &Manifest, old: &Manifest, mount: &Mount) -> Option<FieldPath> {
-        let path = old.text(&mount.field.join("mountPath"));
-        let is_ephemeral = |workload: &Manifest, entry: &FieldPath| {
-            mounts::volume_of(workload, entry).is_some_and(|volume| {
-                ["emptyDir", "ephemeral"]
-                    .iter()
-                    .any(|key| workload.has(&volume.join(key)))
-            })
-        };
-        if is_ephemeral(old, &mount.field) {
-            return None;
-        }
-        let containers = mounts::containers(new);
-        let entries = Vec::from_iter(
-            containers
-                .iter()
-                .flat_map(|container| new.items(container.join("volumeMounts"))),
-        );
-        let covers_path = |entry: &FieldPath| {
-            path.zip(new.text(&entry.join("mountPath")))
-                .is_some_and(|(old, new)| Path::new(old).starts_with(new))
-        };
-        let unmounted = containers.last().filter(|_| {
-            path.is_some() && new.name() == old.name() && !entries.iter().any(covers_path)
-        });
-        let replacement = entries.iter().find(|entry| {
-            let has_same_path = new.text(&entry.join("mountPath")) == path;
-            match mounts::claim_of(new, entry) {
-                Some(claim) => {
-                    (has_same_path || new.name() == old.name()) && self.starts_empty(new, claim)
-                }
-                None => has_same_path && is_ephemeral(new, entry),
-            }
-        });
-        replacement.or(unmounted).cloned()
     }
 
     /// Returns whether the upgrade creates a PVC of a workload without any data.

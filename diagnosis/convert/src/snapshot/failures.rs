@@ -3,7 +3,7 @@
 use super::Index;
 use tsunagu_parser::message::MessageKind;
 use tsunagu_parser::observed::{ClaimStatus, Event, FormatObject, Kind, Observation, text};
-use tsunagu_parser::redact;
+use tsunagu_parser::{redact, redact_unnamed};
 
 /// The maximum number of characters that are quoted from an error.
 const MAX_ERROR_CHARS: usize = 200;
@@ -58,11 +58,12 @@ impl<'s> Index<'s> {
                     .iter()
                     .all(|it| (&*it.driver, it.call) != (driver, call))
                 {
+                    let error = redact_unnamed(&redact(error), self.observed, false);
                     failures.push(DriverFailure {
                         driver: driver.into(),
                         call,
                         object,
-                        error: redact(error).chars().take(MAX_ERROR_CHARS).collect(),
+                        error: error.chars().take(MAX_ERROR_CHARS).collect(),
                     });
                 }
             }

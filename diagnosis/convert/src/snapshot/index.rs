@@ -1,12 +1,16 @@
-//! Indexes the references between observed objects, and finds the part of the cluster that some
-//! pods depend on.
+//! Indexes the references between observed objects.
+
+mod slice;
+
+pub use slice::Slice;
 
 use super::controllers::StoppedController;
+use super::earlier_data::UnusedVolumes;
 use super::failures::DriverFailure;
-use super::{name_ordinal, workload_key};
+use super::workload_key;
 use crate::ObjectRef;
 use crate::manifests::drivers::DriverFamily;
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap};
 use std::ptr;
 use std::sync::{Mutex, OnceLock};
 use tsunagu_model::cluster::ResourceList;
@@ -50,8 +54,7 @@ pub struct Index<'s> {
     pub(super) rolling_out: Mutex<HashMap<(String, String), bool>>,
     /// The result of [`Index::driver_failures`].
     pub(super) driver_failures: OnceLock<Vec<DriverFailure>>,
-    /// The Released and reserved PVs, by the namespace in their `claimRef`.
-    pub(super) unbound: BTreeMap<&'s str, Vec<&'s Volume>>,
+    pub(super) unused: UnusedVolumes<'s>,
     /// The result of [`Index::stopped_controllers`].
     pub(super) stopped_controllers: OnceLock<Vec<StoppedController>>,
     /// The CSI PVs, by driver and `volumeHandle`.
@@ -65,8 +68,10 @@ pub struct Index<'s> {
     pods_on: HashMap<&'s str, Vec<&'s Pod>>,
     /// The total resource requests of the pods in `pods_on`, by node.
     requested: HashMap<&'s str, ResourceList>,
-    /// The ReplicaSet with the highest revision, by the namespace and name of its Deployment.
-    newest_replica_sets: HashMap<(&'s str, &'s str), &'s Workload>,
+    /// The ReplicaSets that have a revision, by the namespace and name of their Deployment.
+    revisions: HashMap<(&'s str, &'s str), Vec<&'s Workload>>,
+    /// The pods that are on no node and have not terminated.
+    pub unscheduled: Vec<&'s Pod>,
     /// How many volumes are attached, by node and driver.
     attachment_counts: HashMap<(&'s str, &'s str), u32>,
     /// When an event last reported each node as NotReady.
@@ -74,29 +79,6 @@ pub struct Index<'s> {
 }
 
 type ClaimsByPrefix<'s> = HashMap<(&'s str, &'s str), Vec<(usize, &'s Claim)>>;
-
-/// The part of a cluster that is simulated.
-#[derive(Default)]
-pub struct Slice<'s> {
-    /// The pods whose controllers and volumes are simulated.
-    pub pods: Vec<&'s Pod>,
-    /// The PVCs.
-    pub claims: Vec<&'s Claim>,
-    /// The PVs.
-    pub volumes: Vec<&'s Volume>,
-    /// The nodes. Any other node that a pod or VolumeAttachment names counts as deleted.
-    pub nodes: Vec<&'s Node>,
-    /// The workload that is being scaled or deleted, which may have no pods yet.
-    pub scaled: Option<&'s Workload>,
-}
-
-impl Slice<'_> {
-    /// Returns a predicate that tests whether a pod is in the slice. Pods are compared by address.
-    pub fn membership(&self) -> impl Fn(&Pod) -> bool + use<> {
-        let pods: HashSet<*const Pod> = self.pods.iter().map(|pod| ptr::from_ref(*pod)).collect();
-        move |pod| pods.contains(&ptr::from_ref(pod))
-    }
-}
 
 impl<'s> Index<'s> {
     /// Indexes an observed state.
@@ -136,7 +118,7 @@ impl<'s> Index<'s> {
                 .collect(),
             rolling_out: Mutex::default(),
             driver_failures: OnceLock::new(),
-            unbound: BTreeMap::new(),
+            unused: UnusedVolumes::default(),
             stopped_controllers: OnceLock::new(),
             disks: HashMap::new(),
             static_volumes: (observed.volumes.iter())
@@ -146,7 +128,8 @@ impl<'s> Index<'s> {
                 .filter(|it| it.provisioned != Some(true) || it.meta.name.starts_with("pvc-"))
                 .collect(),
             attachments: HashMap::new(),
-            newest_replica_sets: HashMap::new(),
+            revisions: HashMap::new(),
+            unscheduled: Vec::new(),
             attachment_counts: HashMap::new(),
             pods_on: HashMap::new(),
             requested: HashMap::new(),
@@ -161,17 +144,7 @@ impl<'s> Index<'s> {
                 index.disks.entry(disk).or_default().push(volume);
             }
         }
-        let is_unbound = |pv: &&Volume| pv.is_released() || pv.status.is(VolumeStatus::Available);
-        for volume in observed.volumes.iter().filter(is_unbound) {
-            // The next pod is not meant to get the data of an ephemeral volume.
-            let is_ephemeral = |(namespace, claim): &(&str, &str)| {
-                let mut users = index.consumers(namespace, claim);
-                users.any(|pod| pod.ephemeral.iter().any(|name| name == claim))
-            };
-            if let Some((namespace, _)) = volume.claim_ref().filter(|it| !is_ephemeral(it)) {
-                index.unbound.entry(namespace).or_default().push(volume);
-            }
-        }
+        index.unused = UnusedVolumes::new(&index);
         index
     }
 
@@ -202,76 +175,6 @@ impl<'s> Index<'s> {
         (volumes.into_iter().flatten().copied()).filter(move |it| it.meta.name != name)
     }
 
-    /// Returns all Released PVs that have a `claimRef`, by namespace.
-    pub fn released(&self) -> impl Iterator<Item = &'s Volume> {
-        let volumes = self.unbound.values().flatten();
-        volumes.copied().filter(|volume| volume.is_released())
-    }
-
-    /// Returns the Released PVs whose PVC was in a namespace.
-    pub fn released_in(&self, namespace: &str) -> impl Iterator<Item = &'s Volume> + Clone {
-        let volumes = self.unbound.get(namespace).into_iter().flatten();
-        volumes.copied().filter(|volume| volume.is_released())
-    }
-
-    /// Returns the PVs that name this PVC in their `claimRef` but are not bound: the Released ones,
-    /// and those that are reserved for it.
-    pub fn unbound_volumes(
-        &self,
-        namespace: &str,
-        claim: &str,
-    ) -> impl Iterator<Item = &'s Volume> {
-        let volumes = self.unbound.get(namespace).into_iter().flatten().copied();
-        volumes.filter(move |volume| volume.claim_ref().is_some_and(|(_, name)| name == claim))
-    }
-
-    /// Returns the Released PVs that belonged to an earlier PVC with this name.
-    pub fn released_volumes(
-        &self,
-        namespace: &str,
-        claim: &str,
-    ) -> impl Iterator<Item = &'s Volume> {
-        self.unbound_volumes(namespace, claim)
-            .filter(|volume| volume.is_released())
-    }
-
-    /// Returns whether a Released PV has the data of a PVC other than `claim` that is still in
-    /// demand: one that exists again, or that a StatefulSet is going to create. After a reinstall
-    /// under another name, the data of a replica belongs to its [successor](Self::predecessors).
-    pub fn has_other_owner(&self, volume: &Volume, claim: &Claim) -> bool {
-        let Some((namespace, name)) = volume.claim_ref().filter(|_| volume.is_released()) else {
-            return false;
-        };
-        let is_other_replica = [name, claim.name()]
-            .map(name_ordinal)
-            .iter()
-            .all(Option::is_some)
-            && !is_same_replica(name, claim.name())
-            && text(&claim.volume) != Some(&volume.meta.name);
-        !volume.refers_to(claim) && (is_other_replica || self.is_in_demand(namespace, name))
-    }
-
-    /// Returns whether a PVC exists, or a StatefulSet is going to create it.
-    fn is_in_demand(&self, namespace: &str, name: &str) -> bool {
-        let claim = self.observed.claims.get(namespace, name);
-        let mut sets = self.observed.stateful_sets.in_namespace(namespace);
-        claim.is_some_and(|it| it.status.is_some()) || sets.any(|set| set.creates_claim(name))
-    }
-
-    /// Returns the Released PVs that may have the data of a replica's PVC from before a reinstall
-    /// either in another namespace or under another name. Most charts call their template `data`,
-    /// so a PV that differs in both belongs to another application.
-    pub fn predecessors(&self, claim: &ObjectRef) -> impl Iterator<Item = &'s Volume> {
-        self.released().filter(move |volume| {
-            volume.claim_ref().is_some_and(|(namespace, name)| {
-                let shares_namespace = ["", namespace].contains(&claim.namespace.as_str());
-                is_same_replica(name, &claim.name)
-                    && (name == claim.name) != shares_namespace
-                    && !self.is_in_demand(namespace, name)
-            })
-        })
-    }
-
     /// Indexes the pods by PVC, PriorityClass, workload and node.
     fn add_pods(&mut self) {
         let observed = self.observed;
@@ -297,6 +200,8 @@ impl<'s> Index<'s> {
                 self.pods_on.entry(node).or_default().push(pod);
                 let requested = self.requested.entry(node).or_default();
                 requested.add(&pod.constraints.scheduling.requests);
+            } else if text(&pod.node) == Some("") {
+                self.unscheduled.push(pod);
             }
         }
 
@@ -313,18 +218,15 @@ impl<'s> Index<'s> {
         }
     }
 
-    /// Finds the newest ReplicaSet of each Deployment.
+    /// Indexes the ReplicaSets by Deployment.
     fn add_replica_sets(&mut self) {
         let observed = self.observed;
         for set in observed.replica_sets.iter() {
             if set.revision.is_some()
                 && let Some(deployment) = set.deployment()
             {
-                let newest = self
-                    .newest_replica_sets
-                    .entry((&set.meta.namespace, deployment))
-                    .or_insert(set);
-                *newest = std::cmp::max_by_key(*newest, set, |set| set.revision);
+                let key = (&*set.meta.namespace, deployment);
+                self.revisions.entry(key).or_default().push(set);
             }
         }
     }
@@ -394,31 +296,18 @@ impl<'s> Index<'s> {
         &self,
         (kind, namespace, name): WorkloadKey<'_>,
     ) -> Option<&'s Workload> {
-        self.newest_replica_sets
-            .get(&(namespace, name))
-            .copied()
-            .filter(|_| kind == Kind::Deployment)
+        let revisions: &HashMap<(&str, &str), _> = &self.revisions;
+        let sets = revisions.get(&(namespace, name))?.iter().copied();
+        (sets.max_by_key(|set| set.revision)).filter(|_| kind == Kind::Deployment)
     }
 
-    /// Returns the PVCs that a new pod of a workload could mount, by namespace and name. This
-    /// includes the PVCs that earlier pods of a StatefulSet left behind.
-    fn claims_for(&self, workload: &'s Workload) -> Vec<(&'s str, &'s str)> {
-        let namespace = workload.meta.namespace.as_str();
-        let mut names: Vec<&str> = workload.template.claim_names().collect();
-        let mut existing = BTreeMap::new();
-        for template in &workload.claim_templates {
-            let prefix = format!("{}-{}", template.meta.name, workload.meta.name);
-            let claims = self.claims_by_prefix.get(&(namespace, prefix.as_str()));
-            for (position, claim) in claims.into_iter().flatten() {
-                existing.insert(*position, claim.name());
-            }
-        }
-        names.extend(
-            existing
-                .into_values()
-                .filter(|name| workload.creates_claim(name)),
-        );
-        names.into_iter().map(|name| (namespace, name)).collect()
+    /// Returns the ReplicaSet of the revision before that of `set`.
+    pub(super) fn previous_replica_set(&self, set: &'s Workload) -> Option<&'s Workload> {
+        let sets = self
+            .revisions
+            .get(&(&*set.meta.namespace, set.deployment()?))?;
+        let earlier = sets.iter().copied().filter(|it| it.revision < set.revision);
+        earlier.max_by_key(|it| it.revision)
     }
 
     /// Returns how many volumes of a driver are attached to a node.
@@ -516,113 +405,6 @@ impl<'s> Index<'s> {
         users.extend(pods.filter(|pod| pod.claims.is_none()));
         users
     }
-
-    /// Returns the slice with these pods and PVCs, every pod that transitively shares a disk or a
-    /// workload with them, their storage, and all nodes.
-    pub fn slice(
-        &self,
-        mut pod_queue: Vec<&'s Pod>,
-        claims: &[&'s Claim],
-        scaled: Option<&'s Workload>,
-    ) -> Slice<'s> {
-        let mut slice = Slice {
-            nodes: self.observed.nodes.iter().collect(),
-            scaled,
-            ..Slice::default()
-        };
-        let mut claim_queue: Vec<(&str, &str)> = Vec::new();
-        for claim in claims {
-            claim_queue.push((&claim.meta.namespace, claim.name()));
-            pod_queue.extend(self.consumers(&claim.meta.namespace, claim.name()));
-        }
-        if let Some(workload) = scaled {
-            pod_queue.extend(self.replicas(workload.key()));
-            claim_queue.extend(self.claims_for(workload));
-        }
-
-        let mut aliases = Vec::new();
-        let mut seen_pods = HashSet::new();
-        let mut seen_claims = HashSet::new();
-        let mut seen_disks = HashSet::new();
-        let mut seen_workloads = HashSet::new();
-        while !pod_queue.is_empty() || !claim_queue.is_empty() {
-            for pod in std::mem::take(&mut pod_queue) {
-                if !seen_pods.insert(ptr::from_ref(pod)) {
-                    continue;
-                }
-                slice.pods.push(pod);
-                let namespace = pod.meta.namespace.as_str();
-                claim_queue.extend(pod.claim_names().map(|name| (namespace, name)));
-                let controller = self.observed.controller_of(pod);
-                if let Some(key) = workload_key(pod)
-                    && seen_workloads.insert(key)
-                {
-                    pod_queue.extend(self.replicas(key));
-                    for workload in self.newest_replica_set(key).into_iter().chain(controller) {
-                        claim_queue.extend(self.claims_for(workload));
-                    }
-                } else if let Some(controller) = controller {
-                    claim_queue.extend(
-                        controller
-                            .template
-                            .claim_names()
-                            .map(|name| (namespace, name)),
-                    );
-                }
-            }
-            for (namespace, name) in std::mem::take(&mut claim_queue) {
-                if let Some(claim) = self.observed.claims.get(namespace, name)
-                    && seen_claims.insert(ptr::from_ref(claim))
-                {
-                    slice.claims.push(claim);
-                    // Hundreds of PVs may share a disk, so it is expanded only for the first.
-                    if let Some(volume) = self.volume_of(claim)
-                        && seen_disks.insert(volume.disk())
-                    {
-                        for alias in self.aliases(&volume.meta.name) {
-                            aliases.push(alias);
-                            claim_queue.extend(alias.claim_ref().filter(|_| alias.is_bound()));
-                        }
-                    }
-                    // A terminated pod still blocks the deletion of a PVC.
-                    let consumers = self.consumers(&claim.meta.namespace, &claim.meta.name);
-                    pod_queue.extend(consumers.filter(|pod| {
-                        !pod.is_finished() || claim.meta.deletion_requested_at.is_some()
-                    }));
-                }
-            }
-        }
-
-        // A PVC is garbage-collected with the pod that owns it, even if that pod does not mount it.
-        for &(claim, ref owners) in &self.owned_claims {
-            if owners
-                .iter()
-                .any(|pod| seen_pods.contains(&ptr::from_ref(*pod)))
-                && seen_claims.insert(ptr::from_ref(claim))
-            {
-                slice.claims.push(claim);
-            }
-        }
-
-        let bound = slice
-            .claims
-            .iter()
-            .filter_map(|claim| self.volume_of(claim));
-        slice.volumes.extend(bound);
-        // A new or unbound PVC may bind to any available PV.
-        if scaled.is_some() || slice.volumes.len() < slice.claims.len() {
-            let volumes = self.observed.volumes.iter();
-            slice
-                .volumes
-                .extend(volumes.filter(|volume| volume.status.is(VolumeStatus::Available)));
-        }
-        slice.volumes.extend(aliases);
-        let mut seen_volumes = HashSet::new();
-        slice
-            .volumes
-            .retain(|volume| seen_volumes.insert(&volume.meta.name));
-        slice
-    }
 }
 
 fn claims_by_prefix(observed: &ObservedState) -> ClaimsByPrefix<'_> {
@@ -693,13 +475,6 @@ fn owned_claims(observed: &ObservedState) -> Vec<(&Claim, Vec<&Pod>)> {
         .iter()
         .filter_map(|claim| Some((claim, owners(claim)?)))
         .collect()
-}
-
-/// Returns whether two PVC names, such as `data-old-0` and `data-new-0`, start with the same claim
-/// template and end with the same ordinal.
-pub fn is_same_replica(a: &str, b: &str) -> bool {
-    let key = |name| Some((str::split_once(name, '-')?.0, name_ordinal(name)?));
-    key(a).is_some() && key(a) == key(b)
 }
 
 #[cfg(test)]

@@ -13,16 +13,8 @@ impl Index<'_> {
     /// Returns the pod that would replace `pod`, with the same name. If the input has no template
     /// for it, or it is below the partition of its StatefulSet, returns a copy of `pod`.
     pub fn replacement(&self, pod: &Pod) -> Pod {
-        // A StatefulSet recreates pods below its partition from their current revision.
-        let is_below_partition = |owner: &&Workload| {
-            super::ordinal(pod)
-                .is_some_and(|ordinal| ordinal < owner.stateful.first_updated_ordinal())
-        };
-        let Some(owner) = self
-            .observed
-            .controller_of(pod)
-            .filter(|owner| !is_below_partition(owner))
-        else {
+        let owner = self.observed.controller_of(pod);
+        let Some(owner) = owner.filter(|owner| owner.updates(pod)) else {
             return self.copy_of(pod);
         };
         let mut new_pod = self.new_pod(owner, Some(pod));

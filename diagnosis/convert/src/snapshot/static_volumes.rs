@@ -1,10 +1,15 @@
-//! Finds the statically provisioned PVs that may hold the data of a Pending PVC.
+//! Finds the statically provisioned PVs that a Pending PVC could bind to, or nearly.
 
 use super::Index;
 use std::cmp::Ordering;
-use tsunagu_model::cluster::Rule;
+use tsunagu_model::cluster::{HOSTNAME, Rule};
 use tsunagu_model::volume::AccessMode;
-use tsunagu_parser::observed::{Claim, Kind, Observation, Size, Volume, non_empty, text};
+use tsunagu_parser::observed::{
+    Claim, Kind, Observation, Size, StorageClass, Volume, non_empty, text,
+};
+
+/// The largest edit distance at which a StorageClass name counts as a typo of another.
+const MAX_TYPO_DISTANCE: usize = 2;
 
 /// Returns the requirements of a PVC that the input shows a PV not to meet.
 pub fn mismatches(claim: &Claim, volume: &Volume) -> Vec<Rule> {
@@ -44,6 +49,14 @@ pub fn mismatches(claim: &Claim, volume: &Volume) -> Vec<Rule> {
     failed.map(|(rule, _)| rule).collect()
 }
 
+/// Returns the requirements that keep a PVC from a PV that is reserved for it. The StorageClass and
+/// the selector are not compared in that case (`FindMatchingVolume`).
+pub fn reserved_mismatches(claim: &Claim, volume: &Volume) -> Vec<Rule> {
+    let mut rules = mismatches(claim, volume);
+    rules.retain(|rule| !matches!(rule, Rule::StorageClassMismatch | Rule::LabelsMismatch));
+    rules
+}
+
 /// Compares the request of a PVC with the capacity of a PV, if the input shows both.
 fn compare_sizes(claim: &Claim, volume: &Volume) -> Option<Ordering> {
     let [request, capacity] =
@@ -81,6 +94,26 @@ impl<'s> Index<'s> {
         volumes
     }
 
+    /// Returns the number of typos, if a PVC appears to misspell the name of this StorageClass.
+    pub fn typo_distance(&self, claim: &Claim, class: &StorageClass) -> Option<usize> {
+        let classes = &self.observed.classes;
+        let missing = non_empty(&claim.class).filter(|it| classes.get("", it).is_none());
+        let distance = strsim::osa_distance(missing?, &class.meta.name);
+        (distance <= MAX_TYPO_DISTANCE).then_some(distance)
+    }
+
+    /// Returns whether a PVC misspells a StorageClass other than that of a PV, and so asks for
+    /// another kind of volume.
+    pub fn means_other_class(&self, claim: &Claim, volume: &Volume) -> bool {
+        let meant = self.observed.classes.iter().filter(|class| {
+            (self.typo_distance(claim, class)).is_some_and(|it| it * 3 <= class.meta.name.len())
+        });
+        let meant = Vec::from_iter(meant.map(|class| Some(class.meta.name.as_str())));
+        !meant.is_empty()
+            && !meant.contains(&non_empty(&volume.class))
+            && text(&volume.class) != text(&claim.class)
+    }
+
     /// Returns whether another PVC names a PV in `volumeName`, or is bound to its disk.
     pub fn is_meant_for_other(&self, volume: &Volume, claim: &Claim) -> bool {
         let name = volume.meta.name.as_str();
@@ -90,27 +123,13 @@ impl<'s> Index<'s> {
                 || claims.any(|other| text(&other.volume) == Some(name)))
     }
 
-    /// Returns the static PVs whose data a PVC may be meant to get: the exact matches, or else the near
-    /// ones, or else those of its StorageClass, or all if nothing can provision the PVC. Those that
-    /// are reserved for a missing PVC of its name follow.
-    pub fn closest_matches(&self, claim: &Claim) -> Vec<&'s Volume> {
-        let mut volumes = self.exact_matches(claim);
-        if volumes.is_empty() {
-            volumes = self.near_matches(claim);
-        }
-        if volumes.is_empty() {
-            volumes.clone_from(&self.static_volumes);
-            volumes
-                .retain(|it| text(&it.class) == text(&claim.class) || !self.may_provision(claim));
-        }
-        // A `claimRef` may have the wrong namespace.
-        volumes.extend(self.unbound.values().flatten().filter(|volume| {
-            let (namespace, name) = volume.claim_ref().unwrap_or_default();
-            !volume.is_released()
-                && name == claim.name()
-                && self.observed.claims.get(namespace, name).is_none()
-        }));
-        volumes
+    /// Returns whether a static PV is a spare disk: it was never bound, and is local to a node or
+    /// belongs to the pool of an existing StorageClass.
+    pub fn is_spare(&self, volume: &Volume) -> bool {
+        let mut keys = volume.topology.iter().flat_map(|it| &it.value);
+        let class = non_empty(&volume.class).and_then(|it| self.observed.classes.get("", it));
+        !volume.meta.name.starts_with("pvc-")
+            && (class.is_some() || keys.any(|(key, _)| key == HOSTNAME))
     }
 
     /// Returns whether a PVC has a StorageClass with a provisioner, or may have, and does not ask

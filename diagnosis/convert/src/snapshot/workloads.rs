@@ -4,6 +4,7 @@
 
 use super::objects::{self, name};
 use super::{Index, Slice};
+use crate::ObjectRef;
 use std::cmp::Reverse;
 use std::collections::HashMap;
 use tsunagu_model::cluster::observed::{Claim, Owner, Workload};
@@ -33,6 +34,20 @@ pub fn workload_key(pod: &Pod) -> Option<WorkloadKey<'_>> {
         (Kind::StatefulSet, name) => Some((Kind::StatefulSet, &pod.meta.namespace, name)),
         _ => None,
     }
+}
+
+/// Returns the PVCs that a workload needs for this number of replicas.
+pub fn replica_claims(workload: &observed::Workload, replicas: u32) -> Vec<ObjectRef> {
+    let (meta, template) = (&workload.meta, &workload.template);
+    let is_needed = |name: &&str| replicas > 0 && !template.ephemeral.iter().any(|it| it == name);
+    let shared = template.claim_names().filter(is_needed);
+    let ordinals = workload.stateful.start_ordinal..=i32::MAX as u32;
+    let own = ordinals.take(replicas as usize).flat_map(|ordinal| {
+        let templates = workload.claim_templates.iter();
+        templates.map(move |it| format!("{}-{}-{ordinal}", it.meta.name, meta.name))
+    });
+    let names = shared.map(String::from).chain(own);
+    Vec::from_iter(names.map(|name| ObjectRef::new(Kind::Pvc, &meta.namespace, &name)))
 }
 
 impl<'s> Index<'s> {

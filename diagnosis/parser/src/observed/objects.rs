@@ -4,6 +4,7 @@ mod constraints;
 mod event;
 mod free_text;
 mod meta;
+mod mount;
 mod namespace;
 mod node;
 mod policy;
@@ -15,6 +16,7 @@ pub use constraints::{Constraints, NOT_READY, OUT_OF_SERVICE, SecurityViolation,
 pub use event::{Event, REPEAT_INTERVAL_SECS};
 pub use free_text::{FreeText, LogSource};
 pub use meta::{Meta, Object};
+pub use mount::{Mount, MountSource};
 pub use namespace::Namespace;
 pub use node::Node;
 pub use policy::{

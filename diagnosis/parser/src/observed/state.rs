@@ -6,12 +6,11 @@ use super::objects::{
     Workload, WorkloadKey,
 };
 use super::unapplied::Manifest;
-use super::values::{ClaimStatus, Fact, Kind, Observation, VolumeStatus};
+use super::values::{Fact, Kind};
 use crate::etcdctl::Etcd;
 use crate::syntax::lines::Lines;
 use std::cmp::Reverse;
 use std::collections::{HashMap, HashSet};
-use tsunagu_model::volume::ReclaimPolicy;
 
 /// Why suggested commands might not target the cluster that the input came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -154,30 +153,6 @@ impl ObservedState {
             && self.scope.as_ref().is_some_and(|scope| scope != "default");
         (self.all_events_complete && !is_out_of_scope)
             || self.complete_events.contains(&(kind, name.to_owned()))
-    }
-
-    /// Returns the PV that was previously bound to a PVC that is now missing or Pending, preferring
-    /// the Retain policy and then the newest PV. The PV is Released, or Available if the UID in its
-    /// `claimRef` has been cleared, as after an interrupted rebinding.
-    pub fn former_volume(&self, namespace: &str, claim: &str) -> Option<&Volume> {
-        // A PVC without a status is known only from events, so it may no longer exist.
-        let status = self
-            .claims
-            .get(namespace, claim)
-            .and_then(|claim| claim.status.value());
-        if status.is_some_and(|status| *status != ClaimStatus::Pending) {
-            return None;
-        }
-        let candidates = self.volumes.iter().filter(|volume| {
-            volume.status.value().is_some_and(VolumeStatus::is_unbound)
-                && volume.claim_ref() == Some((namespace, claim))
-        });
-        candidates.min_by_key(|volume| {
-            (
-                !volume.reclaim.is(ReclaimPolicy::Retain),
-                volume.meta.creation_timestamp.min_age_secs,
-            )
-        })
     }
 
     /// Returns the default StorageClass. If several are marked as the default, Kubernetes uses the

@@ -4,8 +4,9 @@
 
 use super::field::{strip_none, update};
 use crate::observed::{
-    Attachment, Claim, Fact, Kind, Node, NodeStatus, Object, ObservedState, ObservedTime, Owner,
-    Pod, PodStatus, StorageClass, Table, TextFact, Topology, Volume, fact, parsed,
+    Attachment, Claim, Fact, Kind, Mount, MountSource, Node, NodeStatus, Object, ObservedState,
+    ObservedTime, Owner, Pod, PodStatus, StorageClass, Table, TextFact, Topology, Volume, fact,
+    parsed,
 };
 use crate::syntax::time::{parse_age, parse_rfc2822, parse_timestamp};
 
@@ -446,6 +447,26 @@ impl<'e, 't> Description<'e, 't> {
         }
     }
 
+    /// Reads the mounts, such as `/data from files (rw)`, whose volume is a `hostPath`.
+    fn host_path_mounts(&self) -> Vec<Mount> {
+        let volumes = self.entries.array_windows();
+        let volumes = volumes.filter(|[_, kind, _]| kind.value.starts_with("HostPath"));
+        let mount = |[volume, _, path]: &[Entry<'_>; 3]| {
+            let writable = format!(" from {} (rw", volume.key);
+            let mut entries = self.entries.iter();
+            let (mount_path, _) = entries.find_map(|it| it.value.split_once(&writable))?;
+            Some(Mount {
+                container: String::new(),
+                volume: volume.key.into(),
+                path: mount_path.into(),
+                sub_path: String::new(),
+                is_writable: true,
+                source: MountSource::from_host_path(path.value, "")?,
+            })
+        };
+        volumes.filter_map(mount).collect()
+    }
+
     /// Reads the metadata and spec of a pod.
     fn read_pod_spec(&self, pod: &mut Pod) {
         pod.meta.described |= self.has("Events") && self.has("Status");
@@ -487,6 +508,9 @@ impl<'e, 't> Description<'e, 't> {
                 .filter(|entry| entry.key == "ClaimName")
                 .filter_map(|entry| fact(entry.value.split_ascii_whitespace().next()?, entry.line));
             pod.claims = Some(claims.collect());
+            if !pod.constraints.from_manifest {
+                pod.mounts = self.host_path_mounts();
+            }
         }
         if let Some(claims) = &mut pod.claims {
             pod.ephemeral.clear();

@@ -4,6 +4,7 @@ mod allowlist;
 mod constraints;
 mod event;
 mod meta;
+mod mounts;
 mod node;
 mod pod;
 mod pod_security;

@@ -3,8 +3,8 @@
 
 use serde::{Deserialize, Serialize};
 use tsunagu_convert::{ObjectRef, VolumeRef};
-use tsunagu_effects::{Change, Unobserved};
-use tsunagu_model::cluster::Command;
+use tsunagu_effects::{Change, Placement, Unobserved};
+use tsunagu_model::cluster::{AccessModes, Command, Quantity};
 use tsunagu_parser::observed::Kind;
 
 /// A Deployment or StatefulSet.
@@ -28,6 +28,8 @@ pub(crate) struct Advice {
     pub(crate) manual: Option<ManualStep>,
     pub(crate) command: Option<String>,
     pub(crate) yaml: Option<String>,
+    /// The file to which the command saves a manifest.
+    pub(crate) saved_file: Option<String>,
     /// What the command does to pods and storage.
     pub(crate) changes: Vec<Change>,
     /// What the user may do besides, following the instruction.
@@ -41,6 +43,7 @@ impl Advice {
             manual: Some(manual),
             command: None,
             yaml: None,
+            saved_file: None,
             changes: Vec::new(),
             possible_changes: Vec::new(),
         }
@@ -65,13 +68,43 @@ pub(crate) enum PodEdit {
     Unconstrain,
 }
 
+impl PodEdit {
+    /// Returns what the edit does to the nodes on which the pods of `object` can run.
+    fn placement(&self, object: &ObjectRef) -> Option<Change> {
+        let placement = match self {
+            PodEdit::Reschedule => return None,
+            PodEdit::Selector {
+                host: Some(host), ..
+            } => Placement::Host(host.clone()),
+            _ => Placement::Anywhere,
+        };
+        Some(Change::Place(object.clone(), placement))
+    }
+}
+
+/// A change to an entry of `volumeClaimTemplates`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum TemplateEdit {
+    /// Asks for this StorageClass.
+    Class(String),
+    /// Asks for no more than an existing PV offers.
+    Fit(Fit),
+}
+
+/// What a PVC has to ask for to fit a PV. `None` leaves a field as it is.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Fit {
+    pub(crate) size: Option<Quantity>,
+    pub(crate) modes: Option<AccessModes>,
+}
+
 /// How a recreated PVC differs from the original.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ClaimEdit {
     /// Binds to the same PV again.
     Rebind,
     /// Binds to this other PV.
-    Bind(String),
+    Bind(String, Fit),
     /// Provisions a new volume from this StorageClass.
     Provision(String),
 }
@@ -172,12 +205,18 @@ pub(crate) enum Action {
         /// The name of the ReplicaSet or ControllerRevision that stores this template.
         revision_name: String,
     },
-    /// Changes an immutable `volumeClaimTemplates` entry by orphan-deleting and recreating the
-    /// StatefulSet.
-    SetTemplateClass {
-        workload: WorkloadRef,
-        index: usize,
-        class: String,
+    /// Changes the immutable `volumeClaimTemplates` entries at these positions, by orphan-deleting
+    /// and recreating the StatefulSet.
+    EditClaimTemplates(WorkloadRef, Vec<(usize, TemplateEdit)>),
+    /// Gives the node that has the files of a pod the labels that the pod selects.
+    LabelNode {
+        /// The pod, or its workload.
+        object: ObjectRef,
+        /// The node, unless the user has to find it.
+        node: Option<String>,
+        /// The `hostPath` that has the files.
+        path: String,
+        labels: Vec<(String, String)>,
     },
     /// A manual step that writes the manifest of a missing PVC.
     CreateMissingClaim(ObjectRef),
@@ -208,15 +247,16 @@ impl Action {
             Action::ReserveVolume(pv) | Action::ReclaimVolume(pv) | Action::RestoreClaimRef(pv) => {
                 Change::Reserve(pv.clone())
             }
-            Action::AssignVolume(pvs) => return pvs.iter().cloned().map(Change::Reserve).collect(),
+            Action::AssignVolume(pvs) => Change::Reserve(pvs[0].clone()),
             Action::RebindReleased(pv) => create(&pv.claim, true),
-            Action::Create(Manifest::Pod(pod, _)) => Change::CreatePod(pod.clone()),
+            Action::Create(Manifest::Pod(pod, edit)) => {
+                let create = Change::CreatePod(pod.clone());
+                return Vec::from_iter([create].into_iter().chain(edit.placement(pod)));
+            }
             Action::Create(Manifest::Claim(claim, ClaimEdit::Provision(class))) => {
                 return vec![create(claim, false), Change::Provision(class.clone())];
             }
-            Action::Create(Manifest::Claim(claim, edit)) => {
-                create(claim, *edit == ClaimEdit::Rebind)
-            }
+            Action::Create(Manifest::Claim(claim, _)) => create(claim, true),
             Action::CreateMissingClaim(claim) => {
                 return vec![create(claim, false), Change::CreateVolume];
             }
@@ -230,22 +270,41 @@ impl Action {
                 return vec![Change::FinishDeletion(pod.clone()), others];
             }
             Action::TaintOutOfService(name) => Change::Stop(node(name)),
-            Action::RestartNode(name) => Change::FinishDeletion(node(name)),
+            Action::RestartNode(name) => {
+                return vec![
+                    Change::FinishDeletion(node(name)),
+                    Change::Unblock(node(name)),
+                ];
+            }
+            Action::Uncordon(name) | Action::RemoveTaint { node: name, .. } => {
+                Change::Unblock(node(name))
+            }
+            Action::LabelNode { object, .. } => Change::Place(object.clone(), Placement::WithFiles),
             Action::Scale(workload, replicas) => Change::Scale(workload.object.clone(), *replicas),
             Action::ScaleBack(workload) => Change::ScaleBack(workload.clone()),
             Action::PinAutoscaler(autoscaler, _) => Change::PinAutoscaler(autoscaler.clone()),
             Action::RetainClaims(set) => Change::RetainClaims(set.clone()),
-            Action::UseRecreateStrategy(workload) | Action::EditTemplate(workload, _) => {
-                Change::MayStop(workload.object.clone())
+            Action::UseRecreateStrategy(workload) => Change::MayStop(workload.object.clone()),
+            Action::EditTemplate(WorkloadRef { object, .. }, edit) => {
+                let stop = Change::MayStop(object.clone());
+                return Vec::from_iter([stop].into_iter().chain(edit.placement(object)));
             }
-            Action::RollBack { workload, .. } => Change::Unblock(workload.object.clone()),
-            Action::SetTemplateClass {
-                workload, class, ..
-            } => {
-                let unblock = Change::Unblock(workload.object.clone());
-                return vec![unblock, Change::Provision(class.clone())];
+            Action::RollBack { workload, .. } => {
+                let WorkloadRef { object, pod } = workload.clone();
+                let place = Change::Place(object.clone(), Placement::AsPod(pod));
+                return vec![Change::Unblock(object), place];
             }
-            Action::SetDefaultClass(class) => Change::Provision(class.clone()),
+            Action::EditClaimTemplates(WorkloadRef { object, .. }, edits) => {
+                let edits = edits.iter().map(|(_, edit)| match edit {
+                    TemplateEdit::Class(class) => Change::Provision(class.clone()),
+                    TemplateEdit::Fit(_) => Change::FitTemplates(object.clone()),
+                });
+                return Vec::from_iter([Change::Unblock(object.clone())].into_iter().chain(edits));
+            }
+            Action::SetDefaultClass(class) => {
+                let unset = ObjectRef::new(Kind::StorageClass, "", "");
+                return vec![Change::Provision(class.clone()), Change::Unblock(unset)];
+            }
             Action::WithoutCommand(action) => return action.changes(),
             Action::Advice(advice) => return advice.changes.clone(),
             Action::CheckPending(_)
@@ -258,8 +317,6 @@ impl Action {
             | Action::Validate(_)
             | Action::AwaitClaim(_)
             | Action::Cordon(_)
-            | Action::Uncordon(_)
-            | Action::RemoveTaint { .. }
             | Action::TryRestart(_)
             | Action::Manual(_) => return Vec::new(),
         };
@@ -333,7 +390,7 @@ impl Action {
     /// Returns the workload that this step changes.
     pub(crate) fn workload(&self) -> Option<&ObjectRef> {
         match self {
-            Action::Scale(workload, _) | Action::SetTemplateClass { workload, .. } => {
+            Action::Scale(workload, _) | Action::EditClaimTemplates(workload, _) => {
                 Some(&workload.object)
             }
             Action::ScaleBack(workload) | Action::RetainClaims(workload) => Some(workload),
@@ -344,6 +401,7 @@ impl Action {
     /// Returns whether this step only checks or protects something.
     pub(crate) fn is_precaution(&self) -> bool {
         self.is_review()
+            || self.is_condition()
             || matches!(
                 self.inner(),
                 Action::RetainVolume(_)
@@ -377,6 +435,12 @@ impl Action {
             self.inner(),
             Action::Review(_) | Action::Validate(_) | Action::FindUsers(_)
         )
+    }
+
+    /// Returns whether the user decides at this step whether the fix applies at all.
+    pub(crate) fn is_condition(&self) -> bool {
+        self.advice()
+            .is_some_and(|it| it.manual == Some(ManualStep::Review))
     }
 
     /// Returns whether this step is the manual repair of a failing operation.
@@ -484,7 +548,7 @@ impl Action {
                 | Action::DeletePod(_)
                 | Action::Scale(..)
                 | Action::ReserveVolume(_)
-                | Action::SetTemplateClass { .. }
+                | Action::EditClaimTemplates(..)
         )
     }
 
@@ -520,6 +584,8 @@ pub enum ManualStep {
     CreateClaim,
     /// Run the command later, to start a workload that had to stop.
     ScaleBack,
+    /// Run the command later, to delete a saved manifest that is no longer needed.
+    CleanUp,
     /// Run the diagnosis again, because the other steps may not be enough.
     DiagnoseAgain,
     /// Anything else, such as editing a manifest.
@@ -538,10 +604,10 @@ impl ManualStep {
 
     /// Returns whether the step is work whose duration is unknown, as opposed to a check.
     pub(super) fn is_work(self) -> bool {
-        use ManualStep::{CheckDrain, LookUp, PowerOff, Review, ScaleBack, TryRestart};
+        use ManualStep::{CheckDrain, CleanUp, LookUp, PowerOff, Review, ScaleBack, TryRestart};
         !matches!(
             self,
-            ScaleBack | Review | LookUp | CheckDrain | TryRestart | PowerOff
+            ScaleBack | CleanUp | Review | LookUp | CheckDrain | TryRestart | PowerOff
         )
     }
 }

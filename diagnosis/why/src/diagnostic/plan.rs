@@ -4,7 +4,7 @@ use super::action::{Action, Advice, Manifest};
 use super::{ManualStep, Risk, RiskKind};
 use tsunagu_catalog::Rule;
 use tsunagu_convert::ObjectRef;
-use tsunagu_effects::Change;
+use tsunagu_effects::{Change, MissingData};
 use tsunagu_i18n::Text;
 
 /// An action, and how to present it.
@@ -95,10 +95,10 @@ pub(crate) struct Plan {
     pub(crate) is_conditional: bool,
     /// The catalog rule whose fix is the first main step.
     pub(crate) rule: Option<&'static Rule>,
-    /// The Released PVs that the plan means to do without.
-    pub(crate) abandoned: Vec<String>,
-    /// The PVCs of which the answer already says that a new volume is empty.
-    pub(crate) announced_claims: Vec<ObjectRef>,
+    /// What the diagnosis has concluded about objects whose state the input does not show.
+    pub(crate) premises: Vec<Change>,
+    /// The missing data that a step asks about, and that therefore needs no caution.
+    pub(crate) asked: Vec<MissingData>,
     /// Whether the cause is only likely, so that no command may change anything.
     pub(crate) is_tentative: bool,
     /// What the simulator has shown, if the plan was simulated.
@@ -150,7 +150,8 @@ impl Plan {
     /// Creates a plan whose steps have their standard sentences.
     pub(crate) fn from_actions(actions: impl IntoIterator<Item = Action>) -> Plan {
         Plan {
-            announced_claims: Vec::new(),
+            premises: Vec::new(),
+            asked: Vec::new(),
             steps: actions.into_iter().map(PlannedStep::from).collect(),
             risks: Vec::new(),
             notes: Vec::new(),
@@ -158,7 +159,6 @@ impl Plan {
             is_temporary: false,
             is_conditional: false,
             rule: None,
-            abandoned: Vec::new(),
             is_tentative: false,
             simulated: None,
         }
@@ -237,6 +237,13 @@ impl Plan {
             intent: self.intent.max(next.intent),
             ..self
         }
+    }
+
+    /// Returns this plan with the steps of `first` before its own.
+    pub(crate) fn after(mut self, first: Plan) -> Plan {
+        self.steps.splice(..0, first.steps);
+        self.risks.extend(first.risks);
+        self
     }
 
     /// Returns whether this plan does everything that `other` does.

@@ -2,10 +2,11 @@
 
 use super::{DiagnosticBuilder, field_as_text, is_in_input};
 use crate::diagnostic::Cause;
-use crate::fix::{equal_candidates, reclaim};
+use crate::fix::equal_candidates;
 use crate::hypothesis::Question;
 use crate::simulation::{Objects, Resolution};
 use crate::text::localized;
+use tsunagu_convert::ObjectRef;
 use tsunagu_convert::text::{format_list, format_pods, list_names};
 use tsunagu_i18n::Text;
 use tsunagu_model::cluster::{Blocker, Rule};
@@ -292,9 +293,9 @@ impl DiagnosticBuilder<'_> {
             .claims
             .iter()
             .filter(|other| other.meta.name != name && other.status.is(ClaimStatus::Pending))
-            .filter(|other| {
-                reclaim(&self.evidence.index, &other.meta.namespace, other.name()).is_none()
-            });
+            .map(|other| (other, ObjectRef::from_object(other)))
+            .filter(|(_, object)| !self.evidence.index.earlier_data(object).is_own)
+            .map(|(other, _)| other);
         let others = others.filter_map(|other| {
             let class = non_empty(&other.class).filter(is_missing)?;
             Some((

@@ -73,18 +73,7 @@ impl LocalizedFix {
         let targets = Targets::unknown(&input, "NAMESPACE");
         let plan = Plan::from_steps(targets.steps(rule, steps, ManualStep::Other));
         let subject = ObjectRef::new(Kind::Other, "", "");
-        let mut fix = Fix::check(&Index::new(&input), &subject, plan).localized(&input, lang);
-        // The standard sentence of this step refers to an input, and this reader has given none.
-        if let Some(review) =
-            (fix.steps.iter_mut()).find(|it| it.manual == Some(ManualStep::Review))
-        {
-            let instruction = crate::text::localized!(
-                "Terminating の PVC や PV がないか確認します。あれば、先に tsunagu why で診断します。",
-                "Look for Terminating PVCs or PVs. If there are any, run \"tsunagu why\" first."
-            );
-            review.instruction = Some(instruction.get(lang).into());
-        }
-        fix
+        Fix::check(&Index::new(&input), &subject, plan).localized(&input, lang)
     }
 }
 
@@ -144,8 +133,14 @@ impl<'s> Targets<'s> {
             // If the command has a placeholder, the user is likely to fill in the failing pods.
             let guessed = changes.iter().any(Targets::stops_unnamed_pods);
             let guessed = guessed.then(|| self.changes(catalog::Action::StopPods));
+            let command = self.command(step);
+            let saved = command.as_ref().and_then(|it| it.rsplit_once(" > "));
+            let saved = saved.filter(|(read, _)| read.starts_with("kubectl "));
             let advice = Advice {
-                command: self.command(step),
+                saved_file: saved.map(|(_, file)| file.into()),
+                command: saved
+                    .map(|(read, file)| save(read, file))
+                    .or(command.clone()),
                 yaml: step.yaml.as_ref().map(|it| self.names.fill(it.trim_end())),
                 possible_changes: by_hand.chain(guessed.into_iter().flatten()).collect(),
                 changes,
@@ -197,11 +192,10 @@ impl<'s> Targets<'s> {
             );
             names.set("REPLICAS", replicas.map(|count| count.to_string()));
         }
-        let command = with_cluster_options(&names.fill(step.command()?), self.input);
-        Some(match command.rsplit_once(" > ") {
-            Some((read, file)) if read.starts_with("kubectl ") => save(read, file),
-            _ => command,
-        })
+        Some(with_cluster_options(
+            &names.fill(step.command()?),
+            self.input,
+        ))
     }
 
     /// Returns the changes that an action stands for.

@@ -1,6 +1,7 @@
 //! Maps the simulator's objects back to those of the input.
 
-use super::simulation::is_running;
+use super::trial::is_running;
+use crate::diagnostic::Plan;
 use crate::diagnostic::action::{Action, WorkloadRef};
 use crate::hypothesis::Symptom;
 use crate::simulation::Outcome;
@@ -8,7 +9,9 @@ use tsunagu_convert::{Index, ObjectRef, workload_key};
 use tsunagu_effects::Change;
 use tsunagu_model::cluster::{self, ClaimId, Command, Goal, Operation, PodId, World};
 use tsunagu_parser::message::Fault;
-use tsunagu_parser::observed::{Claim, Kind, Observation, ObservedState, Owner, Pod, text};
+use tsunagu_parser::observed::{
+    Claim, Kind, Observation, ObservedState, Owner, Pod, non_empty, text,
+};
 
 /// The input, and the simulated outcome that is to be fixed.
 #[derive(Clone, Copy)]
@@ -161,6 +164,8 @@ impl<'a> Context<'a> {
                 _ => return None,
             })
         }));
+        let manual = actions.iter().filter_map(|it| it.inner().manual_effect());
+        changes.extend(manual.filter_map(|command| self.wider_change(command)));
         for ((id, old), pod) in self.initial_pods() {
             if old.node_id().is_none() {
                 changes.push(Change::AssumePending(ObjectRef::from_object(pod)));
@@ -182,6 +187,25 @@ impl<'a> Context<'a> {
             }
         }
         changes
+    }
+
+    /// Returns what a manual step does to the workloads that are not simulated.
+    fn wider_change(&self, command: &Command) -> Option<Change> {
+        let unblock = |kind, name: &str| Change::Unblock(ObjectRef::new(kind, "", name));
+        Some(match command {
+            Command::RegisterNode(_) => Change::AddNode,
+            Command::DeleteQuota(namespace, _) => unblock(Kind::Namespace, namespace.as_str()),
+            Command::CreateStorageClass(class) => unblock(Kind::StorageClass, class.name.as_str()),
+            Command::Repair(Operation::Provision(id)) => {
+                unblock(Kind::StorageClass, non_empty(&self.claim(*id)?.class)?)
+            }
+            _ => return None,
+        })
+    }
+
+    /// Returns a manual step that raises the ResourceQuotas of the affected namespace.
+    pub(super) fn raise_quotas(&self) -> Option<Plan> {
+        super::rehearsal::raise_quotas(self.input, &self.subject().namespace)
     }
 
     /// Returns whether an operation fails because a PVC does not exist, so that its repair creates one.

@@ -1,6 +1,7 @@
 //! Removes time estimates that depend on scheduling or admission behavior that is not simulated.
 
-use super::simulation::{Simulation, are_related};
+use super::simulation::Simulation;
+use super::trial::are_related;
 use crate::diagnostic::action::Action;
 use crate::diagnostic::{Cause, Diagnostic};
 use crate::simulation::{Outcome, Resolution};

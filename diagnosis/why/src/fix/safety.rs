@@ -14,8 +14,8 @@ use crate::diagnostic::{LocalizedFix, ManualStep, Plan, Risk, RiskKind, Step};
 use std::cell::RefCell;
 use std::rc::Rc;
 use tsunagu_convert::shell::cluster_warning;
-use tsunagu_convert::{Index, ObjectRef};
-use tsunagu_effects::{Change, Effects, Loss};
+use tsunagu_convert::{Index, ObjectRef, VolumeRef};
+use tsunagu_effects::{Change, Data, Effects, Loss, LossCause, MissingData};
 use tsunagu_i18n::{Lang, Text};
 use tsunagu_parser::ObservedState;
 use tsunagu_parser::unnamed::is_unnamed;
@@ -33,7 +33,7 @@ pub(crate) struct Fix {
     losses: Vec<Loss>,
     deletes: Vec<String>,
     strands: Vec<String>,
-    leaves_volume_unused: bool,
+    missing_data: Vec<MissingData>,
     interrupts_pods: bool,
 }
 
@@ -72,7 +72,15 @@ impl Fix {
         let follow_up = simulated.and_then(|it| it.follow_up.clone());
         plan.steps.extend(follow_up.map(diagnose_again));
         let mut steps = Script::new(index.observed, &subject.namespace).steps(&plan.steps);
-        let first_change = steps.iter().position(|step| !step.is_precaution);
+        // Raising a quota is harmless if it only prepares the commands that follow.
+        let has_commands = steps
+            .iter()
+            .any(|it| !it.is_precaution && it.command.is_some());
+        let prepares =
+            |step: &Step<Text>| has_commands && step.manual == Some(ManualStep::RaiseQuota);
+        let first_change = steps
+            .iter()
+            .position(|it| !it.is_precaution && !prepares(it));
         let last = steps.len().saturating_sub(1);
         if let Some(step) = steps.get_mut(first_change.unwrap_or(last)) {
             step.risks.extend(plan.risks);
@@ -92,23 +100,10 @@ impl Fix {
             recovery_secs: simulated.and_then(|it| it.recovery_secs),
             deletes: effects.deletes(),
             strands: effects.strands(),
-            leaves_volume_unused: (effects.bindings.iter())
-                .any(|it| !it.unused_volumes.is_empty() || !it.predecessors.is_empty()),
+            missing_data: effects.missing_data.clone(),
             interrupts_pods: effects.stops.iter().any(|stop| stop.is_running),
             losses: effects.losses.clone(),
         }
-    }
-
-    /// Returns the fix that only protects the data that is at risk without any action, if there is
-    /// any. `follow_up` is its last instruction.
-    pub(crate) fn precautions(
-        index: &Index<'_>,
-        subject: &ObjectRef,
-        follow_up: Option<Text>,
-    ) -> Option<Fix> {
-        let plan = Plan::from_steps(follow_up.map(diagnose_again));
-        let fix = Fix::check(index, subject, plan);
-        fix.steps.iter().any(|it| it.is_precaution).then_some(fix)
     }
 
     pub(crate) fn steps(&self) -> &[Step<Text>] {
@@ -123,14 +118,21 @@ impl Fix {
         &self.losses
     }
 
-    /// Returns whether data other than that of ephemeral volumes is deleted or stranded.
-    pub(super) fn loses_data(&self) -> bool {
-        self.losses.iter().any(|loss| !loss.is_ephemeral)
+    pub(super) fn missing_data(&self) -> &[MissingData] {
+        &self.missing_data
     }
 
-    /// Returns whether a PVC gets an empty volume although an unbound PV may have its data.
-    pub(super) fn leaves_volume_unused(&self) -> bool {
-        self.leaves_volume_unused
+    /// Returns whether a PV is deleted, or a pod loses the PV that it has.
+    pub(super) fn loses_data(&self) -> bool {
+        let is_gone = |it: &Loss| it.kind.is_deletion() || it.cause == LossCause::TerminatingVolume;
+        self.losses.iter().any(|it| !it.is_ephemeral && is_gone(it))
+            || (self.missing_data.iter()).any(|it| matches!(it.data, Data::Replaced(_)))
+    }
+
+    /// Returns whether a step is about the PV with this name, and its pod then gets it.
+    pub(crate) fn binds(&self, volume: &str) -> bool {
+        let mut volumes = self.actions.iter().filter_map(Action::volume);
+        volumes.any(|it| it.name == volume) && !self.strands.contains(&format!("pv/{volume}"))
     }
 
     pub(super) fn interrupts_pods(&self) -> bool {
@@ -182,7 +184,7 @@ impl Fix {
     }
 }
 
-fn diagnose_again(instruction: Text) -> PlannedStep {
+pub(super) fn diagnose_again(instruction: Text) -> PlannedStep {
     PlannedStep::supporting(instruction, Advice::new(ManualStep::DiagnoseAgain))
 }
 
@@ -191,7 +193,8 @@ impl<'s> Check<'_, 's> {
         let simulated = self.plan.simulated.iter().flat_map(|it| it.changes.clone());
         let own = self.plan.iter().flat_map(Action::changes);
         let unblock = Change::Unblock(self.subject.clone());
-        let mut changes = Vec::from_iter(own.chain(simulated).chain([unblock]));
+        let premises = self.plan.premises.iter().cloned();
+        let mut changes = Vec::from_iter(own.chain(simulated).chain([unblock]).chain(premises));
         changes.sort_by_key(|change| !matches!(change, Change::AssumePending(_)));
         changes
     }
@@ -226,7 +229,11 @@ impl<'s> Check<'_, 's> {
         let is_proven = |loss: &Loss| loss.is_certain() && !is_unnamed(&loss.volume.name);
         let counts = |loss: &Loss| is_proven(loss) || is_known(loss);
         if !effects.losses.iter().all(counts) {
-            Rc::make_mut(&mut effects).losses.retain(counts);
+            let effects = Rc::make_mut(&mut effects);
+            effects.losses.retain(counts);
+            let is_lost = |it: &VolumeRef| effects.losses.iter().any(|loss| loss.volume == *it);
+            (effects.missing_data)
+                .retain(|it| !matches!(&it.data, Data::Replaced(it) if !is_lost(it)));
         }
         effects
     }

@@ -1,165 +1,33 @@
-//! Runs the actions of a fix in the simulator and collects the results.
+//! Runs the actions of a fix in the simulator.
 
 use super::script::TIMEOUT_SECS;
-use crate::diagnostic::action::{Action, ClaimEdit, Manifest, PodEdit, WorkloadRef};
-use crate::simulation::Outcome;
-use std::collections::BTreeSet;
+use super::trial::mounts;
+use crate::diagnostic::action::{
+    Action, ClaimEdit, Fit, Manifest, PodEdit, TemplateEdit, WorkloadRef,
+};
 use std::sync::Arc;
 use tsunagu_convert::{ObjectRef, VolumeRef, name};
+use tsunagu_effects::Change;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    Claim, ClaimRef, ClaimSpec, Command, Eta, Goal, HOSTNAME, Label, Operation, Pod, PodId,
-    PodSpec, Requirement, Rule, StorageClass, Taint, TaintEffect, VolumeId, VolumeSpec, WorkloadId,
-    WorkloadKind, WorkloadSpec, World, observed,
+    ClaimRef, ClaimSpec, Command, Goal, HOSTNAME, Label, Node, Operation, PodSpec, Requirement,
+    StorageClass, Taint, TaintEffect, VolumeSpec, WorkloadId, WorkloadKind, WorkloadSpec, World,
+    observed,
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::ReclaimPolicy;
+use tsunagu_parser::observed::Kind;
 use tsunagu_parser::unnamed::Unnamed;
 
 /// How long the simulation continues after a fix. The longest sequence of controller actions, an
 /// eviction followed by a force detach, takes 12 minutes.
-const SETTLE_TIME: Millis = Millis::minutes(30);
-
-/// The result of a fix in every scenario of a forecast, including one in which a NotReady node is
-/// cut off from the network but still running.
-pub(super) struct Trial {
-    /// When the goal is reached.
-    pub(super) ready: Eta,
-    /// The PVs that two pods write to at once.
-    pub(super) corrupted: BTreeSet<VolumeId>,
-    /// The running pods that are terminated and not replaced.
-    pub(super) stopped: BTreeSet<PodId>,
-    /// A final state in which something is still blocked, and the goal that it has not reached.
-    pub(super) stuck: Option<(World, Goal)>,
-}
-
-impl Trial {
-    /// Simulates `actions` in every scenario. Returns `None` if an action is rejected or times out.
-    pub(super) fn run(outcome: &Outcome, actions: &[Action]) -> Option<Trial> {
-        let mut times = Vec::new();
-        let mut stuck = None;
-        let mut corrupted = BTreeSet::new();
-        let mut stopped = BTreeSet::new();
-        for before in outcome.forecast.worlds() {
-            let mut run = Simulation::run(before, actions)?;
-            let limit = SETTLE_TIME + outcome.hypothesis.timings.container_stop.latest;
-            let reached = run.world.run_until(limit, |world| {
-                world.is_goal_reached(outcome.goal, before)
-                    || awaits_first_consumer(world, before, outcome.goal)
-            });
-            // If the affected workloads also recover, report that time instead, which may be later.
-            let recovers = |world: &World| waiting_pod(world, before, outcome.goal).is_none();
-            let mut time = run.world.now();
-            if reached && run.world.run_until(limit, recovers) {
-                time = run.world.now();
-            }
-            times.push(reached.then(|| time - before.now()));
-
-            let end = run.settle();
-            corrupted.extend(end.corrupted_since(before));
-            let terminated = before
-                .pods()
-                .filter(|(id, pod)| is_running(pod) && !end.pod(*id).is_some_and(is_running));
-            for (id, pod) in terminated {
-                let running_replicas = |world: &World| {
-                    world
-                        .pods()
-                        .filter(|(_, other)| is_running(other) && are_related(pod, other))
-                        .count()
-                };
-                if running_replicas(&end) < running_replicas(before) {
-                    stopped.insert(id);
-                }
-            }
-
-            // Prefer the original goal if it still has blockers to report. Otherwise use a pod of
-            // an affected workload that has not recovered, such as a replacement pod.
-            let waiting = waiting_pod(&end, before, outcome.goal).map(Goal::Pod);
-            let unreached = (!reached).then_some(outcome.goal);
-            let goal = unreached
-                .filter(|goal| !end.goal_blockers(*goal).is_empty())
-                .or(waiting)
-                .or(unreached);
-            stuck = stuck.or(goal.map(|goal| (end, goal)));
-        }
-        Some(Trial {
-            ready: Eta::from_runs(&times),
-            corrupted,
-            stopped,
-            stuck,
-        })
-    }
-}
-
-/// Returns whether the goal's PVC has been fixed and is only waiting for its first consumer. This
-/// counts as success, because the PVC cannot bind until a pod uses it.
-fn awaits_first_consumer(world: &World, before: &World, goal: Goal) -> bool {
-    let Goal::Claim(id) = goal else { return false };
-    let is_unused = |world: &World| {
-        let current = before
-            .claim(id)
-            .and_then(|claim| world.claim_named(&claim.spec.namespace, &claim.spec.name));
-        let blockers = current
-            .map(|id| world.goal_blockers(Goal::Claim(id)))
-            .unwrap_or_default();
-        let [blocker] = &blockers[..] else {
-            return false;
-        };
-        blocker.rule == Rule::WaitForFirstConsumer && blocker.refs.pod.is_none()
-    };
-    is_unused(world) && !is_unused(before)
-}
-
-pub(super) fn is_running(pod: &Pod) -> bool {
-    pod.ready && pod.is_active()
-}
-
-/// Returns whether a pod uses a PVC.
-fn mounts(pod: &Pod, claim: &Claim) -> bool {
-    pod.spec.namespace == claim.spec.namespace && pod.spec.claims.contains(&claim.spec.name)
-}
-
-/// Returns whether two pods belong to one workload, or one was recreated from the other.
-pub(super) fn are_related(pod: &Pod, other: &Pod) -> bool {
-    match pod.owner.zip(other.owner) {
-        Some((pod, other)) => pod.workload == other.workload,
-        None => pod.name == other.name && pod.spec.namespace == other.spec.namespace,
-    }
-}
-
-/// Returns a pod whose workload has not recovered.
-///
-/// The affected pods are the goal's pod, or the consumers of the goal's PVC. The result is a pod of
-/// their workloads that is not Ready, or else an affected pod whose workload is missing replicas.
-fn waiting_pod(world: &World, before: &World, goal: Goal) -> Option<PodId> {
-    let is_affected = |(id, pod): &(PodId, &Pod)| match goal {
-        Goal::Pod(goal) => goal == *id,
-        Goal::Claim(claim) => before.claim(claim).is_some_and(|claim| mounts(pod, claim)),
-        Goal::Volume(_) => false,
-    };
-    let mut unready = world
-        .pods()
-        .filter(|(_, pod)| pod.is_active() && !pod.ready && !pod.is_finished());
-    let lacks_replicas = |(_, pod): &(PodId, &Pod)| {
-        let workload = pod.owner.and_then(|owner| world.workload(owner.workload));
-        workload.is_some_and(|workload| workload.pods.len() < workload.spec.replicas as usize)
-    };
-    let waiting = unready.find(|(_, pod)| {
-        before
-            .pods()
-            .filter(is_affected)
-            .any(|(_, own)| are_related(own, pod))
-    });
-    waiting
-        .or_else(|| before.pods().filter(is_affected).find(lacks_replicas))
-        .map(|(id, _)| id)
-}
+pub(super) const SETTLE_TIME: Millis = Millis::minutes(30);
 
 /// A simulated cluster to which actions have been applied.
 pub(crate) struct Simulation<'a> {
     before: &'a World,
-    world: World,
+    pub(super) world: World,
     /// The simulator's commands that lead from `before` to `world`.
     pub(crate) commands: Vec<Command>,
 }
@@ -305,12 +173,33 @@ impl<'a> Simulation<'a> {
             | Action::CheckDriver { .. }
             | Action::FindUsers(_)
             | Action::Create(Manifest::Volume(_))
-            | Action::Advice(_)
             | Action::ScaleBack(_)
             | Action::AwaitReady(..)
             | Action::PinAutoscaler(..)
             | Action::TryRestart(_) => {
                 return Some(());
+            }
+            Action::Advice(advice) => {
+                // The steps of a rule also act on objects that are not simulated.
+                for change in &advice.changes {
+                    self.imitate(change);
+                }
+                return Some(());
+            }
+            Action::LabelNode {
+                node: name, labels, ..
+            } => {
+                let is_open = |(_, it): &(_, &Node)| {
+                    it.is_ready() && !it.cordoned && it.spec.taints.is_empty()
+                };
+                let id = match name {
+                    Some(name) => node(name)?,
+                    None => self.world.nodes().find(is_open)?.0,
+                };
+                let mut all = self.world.node(id)?.labels.to_vec();
+                all.retain(|it| labels.iter().all(|(key, _)| **key != *it.key));
+                all.extend(labels.iter().map(|(key, value)| Label::new(key, value)));
+                Command::SetNodeLabels(id, all)
             }
             Action::Create(Manifest::Pod(pod, edit)) => {
                 self.wait(|world| pod.find_pod(world).is_none())?;
@@ -323,7 +212,14 @@ impl<'a> Simulation<'a> {
             Action::DeleteClaim(claim) => {
                 let id = claim.find_claim(&self.world)?;
                 self.apply(Command::DeleteClaim(id))?;
-                return self.wait(|world| claim.find_claim(world) != Some(id));
+                // A later step deletes the pods that keep the PVC.
+                let is_held = |world: &World| {
+                    let mut pods = world
+                        .pods()
+                        .filter(|(_, it)| it.is_active() && it.node_id().is_some());
+                    pods.any(|(_, pod)| world.claim(id).is_some_and(|it| mounts(pod, it)))
+                };
+                return self.wait(|world| claim.find_claim(world) != Some(id) || is_held(world));
             }
             Action::AwaitClaim(claim) => return self.await_claim(claim),
             Action::DeletePod(pod) => {
@@ -355,11 +251,7 @@ impl<'a> Simulation<'a> {
                 Command::Scale(self.workload(workload)?, *replicas)
             }
             Action::RetainClaims(set) => {
-                let (namespace, name) = set.model_name()?;
-                let mut workloads = self.world.workloads();
-                let Some((id, _)) = workloads.find(|(_, it)| {
-                    (&it.spec.template.namespace, it.name()) == (&namespace, &name)
-                }) else {
+                let Some(id) = self.workload_named(set) else {
                     return Some(());
                 };
                 self.update_workload(id, |spec| spec.when_scaled = ReclaimPolicy::Retain)?
@@ -369,17 +261,19 @@ impl<'a> Simulation<'a> {
             }
             Action::EditTemplate(workload, edit) => self.edit_template(workload, edit)?,
             Action::RollBack { workload, .. } => self.roll_back(workload)?,
-            Action::SetTemplateClass {
-                workload,
-                index,
-                class,
-            } => {
-                let class = self.ensure_class(class)?.name;
-                self.update_workload(self.workload(workload)?, |spec| {
-                    if let Some(template) = spec.claim_templates.get_mut(*index) {
-                        template.class = Some(class);
+            Action::EditClaimTemplates(workload, edits) => {
+                let id = self.workload(workload)?;
+                let mut templates = self.world.workload(id)?.spec.claim_templates.clone();
+                for (position, edit) in edits {
+                    match (templates.get_mut(*position), edit) {
+                        (Some(template), TemplateEdit::Fit(fit)) => apply_fit(template, fit),
+                        (Some(template), TemplateEdit::Class(class)) => {
+                            template.class = Some(self.ensure_class(class)?.name);
+                        }
+                        (None, _) => {}
                     }
-                })?
+                }
+                self.update_workload(id, |spec| spec.claim_templates = templates)?
             }
             Action::CreateMissingClaim(claim) => {
                 let (namespace, claim) = claim.model_name()?;
@@ -396,8 +290,45 @@ impl<'a> Simulation<'a> {
     }
 
     fn workload(&self, workload: &WorkloadRef) -> Option<WorkloadId> {
-        let pod = self.before.pod(workload.pod.find_pod(self.before)?)?;
-        Some(pod.owner?.workload)
+        let pod = workload
+            .pod
+            .find_pod(self.before)
+            .and_then(|it| self.before.pod(it));
+        (pod.and_then(|it| Some(it.owner?.workload)))
+            .or_else(|| self.workload_named(&workload.object))
+    }
+
+    fn workload_named(&self, workload: &ObjectRef) -> Option<WorkloadId> {
+        let (namespace, name) = workload.model_name()?;
+        let mut workloads = self.world.workloads();
+        let found = workloads
+            .find(|(_, it)| (&it.spec.template.namespace, it.name()) == (&namespace, &name));
+        Some(found?.0)
+    }
+
+    /// Applies a change that a command of the catalog makes, as far as its objects are simulated.
+    fn imitate(&mut self, change: &Change) -> Option<()> {
+        let command = match change {
+            Change::Stop(pod) | Change::Restart(pod) if pod.kind == Kind::Pod => {
+                Command::DeletePod(pod.find_pod(&self.world)?)
+            }
+            Change::Restart(workload) => Command::Rollout(self.workload_named(workload)?),
+            Change::Scale(workload, replicas) => {
+                Command::Scale(self.workload_named(workload)?, *replicas)
+            }
+            Change::ScaleBack(workload) => {
+                self.wait(|world| world.pods().all(|(_, it)| it.removed || it.is_active()));
+                let id = self.workload_named(workload)?;
+                Command::Scale(id, self.before.workload(id)?.spec.replicas)
+            }
+            Change::Stop(node) if node.kind == Kind::Node => {
+                return self.perform(&Action::TaintOutOfService(node.name.clone()));
+            }
+            Change::Retain(volume) => return self.perform(&Action::RetainVolume(volume.clone())),
+            Change::Reserve(volume) => return self.perform(&Action::ReserveVolume(volume.clone())),
+            _ => return None,
+        };
+        self.apply(command)
     }
 
     /// Returns the command that changes the spec of a workload without starting a rollout.
@@ -481,6 +412,11 @@ impl<'a> Simulation<'a> {
             .claim(claim.find_claim(self.before)?)?
             .spec
             .clone();
+        if let ClaimEdit::Bind(volume, fit) = edit {
+            spec.volume_name = name(volume);
+            self.before.volume_named(spec.volume_name.as_ref()?)?;
+            apply_fit(&mut spec, fit);
+        }
         if let ClaimEdit::Provision(class) = edit {
             spec = ClaimSpec {
                 class: Some(self.ensure_class(class)?.name),
@@ -538,6 +474,11 @@ fn apply_edit(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
         }
     }
     spec
+}
+
+fn apply_fit(claim: &mut ClaimSpec, fit: &Fit) {
+    claim.size = fit.size.clone().unwrap_or(claim.size.clone());
+    claim.access_modes = fit.modes.unwrap_or(claim.access_modes);
 }
 
 /// Changes a PVC so that it requests exactly what `volume` offers.

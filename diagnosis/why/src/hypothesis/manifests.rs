@@ -6,19 +6,19 @@
 
 use super::pod::unmounting_since;
 use super::{Failure, Hypothesis, MAX_NEIGHBORS, SLOW_CALL_SECS, Symptom};
-use std::collections::HashSet;
-use tsunagu_convert::{Index, Slice};
+use std::collections::{BTreeSet, HashSet};
+use tsunagu_convert::{Index, ObjectRef, Slice, replica_claims};
 use tsunagu_model::cluster::observed::ClusterSnapshot;
 use tsunagu_model::cluster::{Operation, PodId};
 use tsunagu_parser::observed::{
-    Claim, ClaimStatus, Kind, Object, Observation, ObservedState, Pod, PodStatus, Table, Volume,
+    Claim, ClaimStatus, Kind, Object, Observation, ObservedState, Pod, PodStatus, Table,
     VolumeStatus, non_empty, text,
 };
 use tsunagu_parser::unnamed::is_unnamed;
 
 /// The maximum number of pods in a rebuilt hypothesis. With more, it would be too slow to simulate
 /// every fix for every pod.
-pub(super) const MAX_PODS: usize = 64;
+pub(crate) const MAX_PODS: usize = 64;
 /// The maximum number of nodes for which the whole cluster is simulated. In a larger cluster, only
 /// the nodes of the hypothesis and those with a simulated pod or volume are kept.
 const MAX_NODES: usize = 24;
@@ -162,29 +162,7 @@ impl Hypothesis {
             return None;
         }
 
-        // If a PVC is missing or Pending, include the PV that it used to be bound to. This also
-        // applies to the replicas that a StatefulSet has yet to create.
-        let missing = pods.iter().flat_map(|pod| {
-            pod.claim_names()
-                .filter_map(|claim| input.former_volume(&pod.meta.namespace, claim))
-        });
-        put_first(missing.take(1).collect(), &mut slice.volumes);
-        let namespace = pods.first().map(|pod| &pod.meta);
-        let namespace = namespace.or(claims.first().map(|claim| &claim.meta));
-        let is_needed = |volume: &&Volume| {
-            volume.claim_ref().is_some_and(|(_, name)| {
-                slice.pods.iter().any(|pod| {
-                    pod.mounts(name)
-                        || input
-                            .controller_of(pod)
-                            .is_some_and(|set| set.needs_claim(name))
-                })
-            })
-        };
-        let released = index.released_in(namespace.map_or("", |meta| &meta.namespace));
-        let released = released.filter(is_needed).take(MAX_PODS).collect();
-        put_first(released, &mut slice.volumes);
-        // After a reinstall under another name, a fix may assign any Released PV of the same class.
+        // A fix may assign any Released PV of the same class.
         let pending = slice
             .claims
             .iter()
@@ -213,6 +191,19 @@ impl Hypothesis {
                         || text(&claim.class) == text(&volume.class)
                 })
         });
+        // The replicas that a StatefulSet has yet to create may have earlier data too.
+        let sets = slice.pods.iter().filter_map(|pod| input.controller_of(pod));
+        let sets: HashSet<_> = sets.map(|it| (&it.meta.namespace, &it.meta.name)).collect();
+        let sets = sets
+            .iter()
+            .filter_map(|(space, name)| input.stateful_sets.get(space, name));
+        let replicas = sets.flat_map(|set| replica_claims(set, set.replicas.min(MAX_PODS as u32)));
+        let mounted = slice.pods.iter().map(|pod| ObjectRef::from_object(*pod));
+        let claims = (mounted.flat_map(|pod| index.claims_of(&pod)))
+            .chain(slice.claims.iter().map(|it| ObjectRef::from_object(*it)));
+        for claim in BTreeSet::from_iter(claims.chain(replicas)) {
+            put_first(index.earlier_data(&claim).volumes, &mut slice.volumes);
+        }
         put_first(volumes, &mut slice.volumes);
 
         if slice.nodes.len() > MAX_NODES {

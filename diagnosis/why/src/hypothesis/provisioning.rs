@@ -4,6 +4,7 @@
 use super::objects::{assume, assumed, observed_or_default};
 use super::question::Question;
 use super::{HypothesisBuilder, MAX_NEIGHBORS, SLOW_CALL_SECS};
+use tsunagu_convert::ObjectRef;
 use tsunagu_convert::affinity;
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, Requirement, VolumeId};
 use tsunagu_model::time::Millis;
@@ -128,7 +129,9 @@ impl HypothesisBuilder<'_> {
         }
 
         // A PV that may have its data matters, however the PVC is provisioned.
-        let former = evidence.index.unbound_volumes(self.namespace, name);
+        let object = ObjectRef::new(Kind::Pvc, self.namespace, name);
+        let former = evidence.index.earlier_data(&object).volumes.into_iter();
+        let former = former.filter(|volume| !volume.is_bound());
         let near = evidence.index.near_matches(&claim).into_iter();
         for volume in former.chain(near).take(MAX_NEIGHBORS) {
             self.add_matching_volume(id, &volume.meta.name);

@@ -10,8 +10,9 @@ use crate::fix::{self, CheckedDiagnostic};
 use crate::selection::{ResourceType, Selection, Target};
 use crate::triage;
 use tsunagu_convert::shell::with_cluster_options;
-use tsunagu_i18n::Lang;
+use tsunagu_i18n::{Lang, Text};
 use tsunagu_parser::observed::ObservedState;
+use tsunagu_parser::redact_unnamed;
 
 /// Diagnoses every blocked object, in one language. For manifests that have not been applied,
 /// reports the findings of [`check`](tsunagu_check::check).
@@ -111,9 +112,12 @@ impl CheckedDiagnostic {
     /// Returns the diagnostic in one language.
     fn localized(self, observed: &ObservedState, lang: Lang) -> LocalizedDiagnostic {
         let CheckedDiagnostic { diagnostic, fixes } = self;
+        // Any reason may quote an error. Those about etcd name its members by random IDs.
+        let is_known = diagnostic.rule().is_some() || diagnostic.object == "etcd";
+        let shown = |text: &Text| redact_unnamed(text.get(lang), observed, is_known);
         let reasons = diagnostic.reasons.iter().map(|reason| LocalizedReason {
-            message: reason.message.get(lang).into(),
-            brief: reason.brief.as_ref().map(|it| it.get(lang).into()),
+            message: shown(&reason.message),
+            brief: reason.brief.as_ref().map(shown),
             objects: reason.objects.clone(),
             lines: reason
                 .lines
@@ -135,7 +139,6 @@ impl CheckedDiagnostic {
             .rule()
             .map(|rule| known_error::confirmation(rule, &diagnostic, observed, lang));
         let fixes = fixes.into_iter().map(|fix| fix.localized(observed, lang));
-        let empty_volume = diagnostic.empty_volume.clone().unwrap_or_default();
         LocalizedDiagnostic {
             object: diagnostic.object.clone(),
             namespace: diagnostic.namespace.clone(),
@@ -143,7 +146,7 @@ impl CheckedDiagnostic {
             recovery_secs: diagnostic.recovery_secs,
             cause: diagnostic.cause,
             headline: diagnostic.headline().get(lang).into(),
-            outlook: diagnostic.outlook().and(&empty_volume).get(lang).into(),
+            outlook: diagnostic.outlook().get(lang).into(),
             reasons: reasons.chain(background).collect(),
             deletes: diagnostic.deletes.clone(),
             fixes: fixes.collect(),

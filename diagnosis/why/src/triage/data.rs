@@ -1,9 +1,7 @@
-//! Reports data that the input shows to be stranded or about to be deleted, whether or not anything
-//! is blocked.
+//! Reports data that the input shows to be at risk, whether or not anything is blocked.
 
-use crate::diagnostic::action::{Action, Advice};
-use crate::diagnostic::plan::PlannedStep;
-use crate::diagnostic::{Cause, Diagnostic, ManualStep, Plan};
+use super::earlier_data;
+use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, Subject};
 use crate::fix;
 use crate::simulation::Resolution;
@@ -12,9 +10,7 @@ use tsunagu_convert::text::list_names;
 use tsunagu_convert::{Index, ObjectRef};
 use tsunagu_effects::{Change, Effects};
 use tsunagu_i18n::Text;
-use tsunagu_parser::observed::{
-    Claim, ClaimStatus, FormatObject, Kind, Observation, Volume, lines, non_empty,
-};
+use tsunagu_parser::observed::{Claim, FormatObject, Kind, Volume, lines, non_empty};
 
 /// Adds the threats to the data of an object to its diagnostic. `diagnostic` is `None` if the
 /// object is not blocked, and stays so unless it is a PVC whose data is threatened.
@@ -37,13 +33,7 @@ pub(super) fn check(
     };
     diagnostic = deleted_volumes(evidence, subject, &claims).or(diagnostic);
     for claim in claims {
-        diagnostic = with_stranded_volume(evidence, claim, diagnostic);
-        if diagnostic
-            .as_ref()
-            .is_none_or(|it| it.resolution == Resolution::Healthy)
-        {
-            diagnostic = unused_reservation(evidence, claim).or(diagnostic);
-        }
+        diagnostic = earlier_data::check_claim(evidence, claim, diagnostic);
         let volume = evidence.index.volume_of(claim);
         if let Some((diagnostic, volume)) = diagnostic.as_mut().zip(volume)
             && volume.is_terminating()
@@ -58,6 +48,9 @@ pub(super) fn check(
                 ));
             }
         }
+    }
+    if let Subject::Pod(pod) = subject {
+        diagnostic = diagnostic.map(|it| earlier_data::check_mounts(evidence, pod, it));
     }
     with_terminating_namespace(evidence, subject, diagnostic)
 }
@@ -116,154 +109,10 @@ fn deleted_volumes(
     })
 }
 
-/// Reports a Released PV that has the data of an earlier PVC with the name of `claim`.
-fn with_stranded_volume(
-    evidence: &Evidence<'_>,
-    claim: &Claim,
-    diagnostic: Option<Diagnostic>,
-) -> Option<Diagnostic> {
-    let (namespace, claim_name) = (&claim.meta.namespace, claim.name());
-    let volumes = Vec::from_iter(evidence.index.released_volumes(namespace, claim_name));
-    let Some(volume) = volumes.first().filter(|_| claim.status.is_some()) else {
-        return diagnostic;
-    };
-    let name = &volume.meta.name;
-    let objects = [
-        Kind::Pvc.format_object(claim_name),
-        Kind::Pv.format_object(name),
-    ];
-    let is_pending = claim.status.is(ClaimStatus::Pending);
-    let phase = volume.unbound_phase();
-    let finding = localized!(
-        "以前の PVC {claim_name} のデータは {phase} の PV {name} にあり、現在の PVC はそれを使いません。",
-        "The data of an earlier PVC {claim_name} is on the {phase} PV {name}, which the current PVC does not use."
-    );
-    let needs_attention = |diagnostic: &Diagnostic| {
-        !matches!(
-            diagnostic.resolution,
-            Resolution::Healthy | Resolution::SelfResolving
-        )
-    };
-    let mut diagnostic = match diagnostic.filter(needs_attention) {
-        Some(blocked) if blocked.mentions(&objects[1]) => blocked,
-        Some(blocked) => blocked
-            .with_reason(finding)
-            .about(&objects)
-            .citing(&[lines(&volume.status)]),
-        None => {
-            let stranded = report_released(&evidence.index, volume);
-            let reclaim = fix::reclaim(&evidence.index, namespace, claim_name);
-            let fixes = match fix::return_to_released(&evidence.index, claim) {
-                Some(plan) => vec![plan],
-                None if reclaim.is_some() => vec![Plan::from_actions(reclaim)],
-                None if is_pending => Vec::new(),
-                None => stranded.fixes.clone(),
-            };
-            Diagnostic {
-                object: objects[0].clone(),
-                finding,
-                fixes,
-                ..stranded
-            }
-        }
-    };
-    if is_pending && volumes.len() > 1 && non_empty(&claim.volume).is_none() {
-        let plan = fix::assign_volume(claim, &volumes);
-        let assigns = |action: &Action| matches!(action, Action::AssignVolume(_));
-        diagnostic.fixes.retain(|fix| !fix.iter().any(assigns));
-        diagnostic.fixes.insert(0, plan);
-    }
-    Some(diagnostic)
-}
-
-/// Reports a PV that is reserved for a PVC that has been bound to another one.
-fn unused_reservation(evidence: &Evidence<'_>, claim: &Claim) -> Option<Diagnostic> {
-    let (claim_name, bound) = (claim.name(), non_empty(&claim.volume)?);
-    let mut volumes = evidence
-        .index
-        .unbound_volumes(&claim.meta.namespace, claim_name);
-    let volume = volumes.find(|it| !it.is_released() && it.meta.name != bound)?;
-    let name = &volume.meta.name;
-    let finding = localized!(
-        "PV {name} は PVC {claim_name} のために予約されていますが、その PVC は別の PV を使っています。",
-        "PV {name} is reserved for PVC {claim_name}, which uses another PV."
-    );
-    let reason = localized!(
-        "PVC が予約済みの PV にバインドされるのは、その PV が要求されたサイズとモードを満たす場合だけです。",
-        "A PVC binds to a reserved PV only if that has the requested size and modes."
-    );
-    let released = report_released(&evidence.index, volume);
-    let object = Kind::Pvc.format_object(claim_name);
-    let diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::ReleasedPv, finding)
-        .with_reason(reason)
-        .about(&[Kind::Pv.format_object(name)])
-        .citing(&[lines(&volume.status)]);
-    Some(Diagnostic {
-        outlook: released.outlook,
-        fixes: released.fixes,
-        ..diagnostic
-    })
-}
-
 /// Returns whether the data on a PV without a PVC is deleted even if nobody acts.
-fn is_about_to_be_deleted(index: &Index<'_>, volume: &Volume) -> bool {
+pub(super) fn is_about_to_be_deleted(index: &Index<'_>, volume: &Volume) -> bool {
     let effects = Effects::of(index, &[Change::Unblock(ObjectRef::from_object(volume))]);
     (effects.deletes()).contains(&Kind::Pv.format_object(&volume.meta.name))
-}
-
-/// Reports a Released PV, whose data no pod can use.
-pub(super) fn report_released(index: &Index<'_>, volume: &Volume) -> Diagnostic {
-    let name = &volume.meta.name;
-    let object = Kind::Pv.format_object(name);
-    let phase = volume.unbound_phase();
-    let finding = localized!(
-        "PV {name} は {phase} のため、そのデータはどの Pod からも使えません。",
-        "PV {name} is {phase}, so no pod can use its data."
-    );
-    let reason = localized!(
-        "PVC は削除されましたが、PV の claimRef はその UID を保持しています。",
-        "Its PVC was deleted, but the PV's claimRef still holds the UID of that PVC."
-    );
-    let outlook = localized!(
-        "そのデータがまだ必要かどうかは、入力からは分かりません。",
-        "The input does not show whether that data is still needed."
-    );
-    let objects = std::slice::from_ref(&object);
-    let mut diagnostic = Diagnostic::new(
-        object.clone(),
-        Resolution::Unknown,
-        Cause::ReleasedPv,
-        finding,
-    )
-    .with_outlook(outlook)
-    .with_reason(reason)
-    .about(objects)
-    .citing(&[lines(&volume.status)]);
-    let steps = [
-        localized!(
-            "データが必要であれば、spec.volumeName にこの PV を指定した新しい PVC を作成します。",
-            "If you need the data, create a new PVC that names the PV in spec.volumeName."
-        ),
-        localized!(
-            "PV の spec.claimRef をその PVC の Namespace と名前だけに書き換えます。コピー先のワークロードを停止してから、データをコピーし、再び起動します。",
-            "Set the PV's spec.claimRef to just the namespace and name of that PVC. Stop the workload, copy the data, and start it again."
-        ),
-    ];
-    let [create, copy] = steps;
-    let stop = Advice {
-        possible_changes: vec![Change::Scale(ObjectRef::new(Kind::Other, "", ""), 0)],
-        ..Advice::new(ManualStep::Other)
-    };
-    let create = PlannedStep::main(create, Advice::new(ManualStep::Other));
-    diagnostic.fixes = vec![Plan::from_steps([create, PlannedStep::main(copy, stop)])];
-    if volume.reclaim.is_some() && is_about_to_be_deleted(index, volume) {
-        diagnostic.deletes.push(object);
-        diagnostic.outlook = Some(localized!(
-            "回収ポリシーが Delete のため、データは削除されようとしています。",
-            "Its reclaim policy is Delete, so the data is about to be deleted."
-        ));
-    }
-    diagnostic
 }
 
 /// Reports the PVs that are deleted together with the object's namespace.

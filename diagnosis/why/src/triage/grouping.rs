@@ -9,9 +9,10 @@ use crate::simulation::Resolution;
 use crate::text::localized;
 use std::collections::BTreeSet;
 use tsunagu_catalog::Operation;
+use tsunagu_convert::ObjectRef;
 use tsunagu_convert::text::{format_english_list, format_list, format_pods};
 use tsunagu_parser::message::MessageKind;
-use tsunagu_parser::observed::{ClaimStatus, FormatObject, Kind, Observation, non_empty};
+use tsunagu_parser::observed::{ClaimStatus, FormatObject, Kind, Observation, Volume, non_empty};
 
 /// The maximum number of input messages that a merged diagnostic cites.
 const MAX_CITED_MESSAGES: usize = 5;
@@ -88,21 +89,21 @@ impl<'s> Problem<'s> {
             _ => Vec::new(),
         };
         let is_pod = matches!(subject, Some(Subject::Pod(_)));
+        let fixes = fix::check_all(evidence, &diagnostic);
+        let is_returned = |it: &Volume| fixes.first().is_some_and(|fix| fix.binds(&it.meta.name));
         let (mut storage, mut at_risk) = (Vec::new(), Vec::new());
         for claim in claims {
-            let (namespace, name) = (&claim.meta.namespace, claim.name());
+            let name = claim.name();
             if is_pod {
                 storage.push(Kind::Pvc.format_object(name));
                 storage.extend(non_empty(&claim.volume).map(|pv| Kind::Pv.format_object(pv)));
             }
-            let is_reclaimed = fix::reclaim(&evidence.index, namespace, name).is_some();
-            let stranded = evidence.index.released_volumes(namespace, name);
+            let earlier = evidence.index.earlier_data(&ObjectRef::from_object(claim));
+            let stranded = earlier.volumes.into_iter().filter(|it| !is_returned(it));
             let deleted = evidence.index.volume_of(claim);
-            let deleted = deleted.filter(|pv| pv.is_terminating());
-            let volumes = stranded.filter(|_| !is_reclaimed).chain(deleted);
+            let volumes = stranded.chain(deleted.filter(|pv| pv.is_terminating()));
             at_risk.extend(volumes.map(|volume| volume.meta.name.as_str()));
         }
-        let fixes = fix::check_all(&evidence.index, &diagnostic);
         let steps = fixes.first().map_or(&[][..], fix::Fix::steps);
         let commands = |is_manual| {
             let steps = steps

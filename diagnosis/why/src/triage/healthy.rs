@@ -1,6 +1,6 @@
 //! Reports objects that the input shows to be healthy. There is nothing for the model to simulate.
 
-use super::{MAX_DIAGNOSTICS, with_namespace};
+use super::{MAX_DIAGNOSTICS, earlier_data, with_namespace};
 use crate::diagnostic::{Cause, Diagnostic, NextStep};
 use crate::evidence::{Evidence, PodLifecycle};
 use crate::selection::Target;
@@ -290,6 +290,14 @@ fn is_volume_warning(event: &Event) -> bool {
 
 /// Diagnoses a pod that is not blocked. It is reported as healthy only if the input confirms that.
 pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
+    let diagnostic = diagnose_state(evidence, pod);
+    match diagnostic.resolution == Resolution::Healthy && !pod.is_finished() {
+        true => earlier_data::check_mounts(evidence, pod, diagnostic),
+        false => diagnostic,
+    }
+}
+
+fn diagnose_state(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
     let name = pod.name();
     if pod.is_finished() {
         return report_not_blocked(Kind::Pod, name, pod.status.display());

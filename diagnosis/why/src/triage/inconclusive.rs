@@ -280,7 +280,7 @@ pub(super) fn diagnose_volume(evidence: &Evidence<'_>, volume: &Volume) -> Optio
             });
             Some(match lost {
                 Some(claim) => crate::explain::diagnostic(evidence, Subject::Claim(claim)),
-                None => super::data::report_released(&evidence.index, volume),
+                None => super::earlier_data::report_released(&evidence.index, volume),
             })
         }
         Some(status) => Some(inconclusive(

@@ -4,9 +4,8 @@ use super::known_errors;
 use super::known_errors::finding::{self, Finding};
 use super::scope::{Gap, Group, Scope};
 use super::{
-    Explainer, MAX_DIAGNOSTICS, diagnose, diagnose_blocked, diagnose_unblocked, drain,
-    empty_volume, grouping, healthy, inconclusive, rejected, report_limit, sort_by_severity,
-    with_namespace,
+    Explainer, MAX_DIAGNOSTICS, diagnose, diagnose_blocked, diagnose_unblocked, drain, grouping,
+    healthy, inconclusive, rejected, report_limit, sort_by_severity, with_namespace,
 };
 use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, PodLifecycle, Subject};
@@ -59,7 +58,6 @@ pub(crate) fn diagnostics<'t>(
         }
     }
     remove_duplicates(&mut diagnostics);
-    empty_volume::announce(&evidence, &mut diagnostics);
     match empty_type {
         Some(target) if diagnostics.is_empty() => Err(target),
         _ => Ok(diagnostics),

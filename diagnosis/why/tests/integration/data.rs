@@ -68,8 +68,8 @@ fn reinstalled_replicas_get_their_own_volumes_back() {
                 !other.commands.concat().contains("data-kafka"),
                 "{other:#?}"
             );
-            assert_eq!(other.strands.len(), 1, "{other:#?}");
-            assert!(warnings(other).concat().contains("empty volume"));
+            assert!(!other.strands.is_empty(), "{other:#?}");
+            assert_contains(&warnings(other).concat(), "does not get its earlier data");
         }
     }
 }
@@ -312,10 +312,9 @@ fn a_reinstall_in_another_namespace_keeps_the_ordinals() {
         assert_eq!(fix.commands.len(), 2, "{fix:#?}");
     }
     let too_small = dump.replacen("storage: 8Gi", "storage: 1Gi", 2);
-    assert_contains(
-        &only_answer(&too_small, "pod/kafka-0").outlook,
-        "events-disk-0",
-    );
+    let fix = &only_answer(&too_small, "pod/kafka-0").fixes[0];
+    assert_contains(&fix.commands.concat(), r#""storage":"1Gi""#);
+    assert_contains(&fix.commands.concat(), "patch pv events-disk-0");
     let other_template = dump.replace("      name: data-kafka-", "      name: logs-kafka-");
     for fix in only_answer(&other_template, "pod/kafka-0").fixes {
         assert!(fix.commands.is_empty(), "{fix:#?}");
@@ -334,7 +333,9 @@ fn a_reserved_volume_that_is_too_small_is_not_replaced_silently() {
         .fixes
         .iter()
         .filter(|fix| fix.description.starts_with("Create a PV"));
-    assert_eq!(creations.next().unwrap().strands, ["pv/events-disk-0"]);
+    assert!(creations.all(|it| it.strands.contains(&"pv/events-disk-0".into())));
+    assert_contains(&diagnostic.fixes[0].commands.concat(), r#""storage":"1Gi""#);
+    assert!(diagnostic.fixes[0].strands.is_empty());
 }
 
 #[test]
@@ -452,7 +453,10 @@ fn with_bound_volumes_unretained(dump: &str) -> String {
 fn repeating_a_step_leaves_the_saved_manifest_intact() {
     let fix = first_fix("repeated-save-empties-manifest", "");
     let stop = "deployment/gitea -n git --replicas=0";
-    assert_commands(&fix, &[RETAIN, "-o yaml >", stop, "--replicas=1"]);
+    assert_commands(
+        &fix,
+        &[RETAIN, "-o yaml >", stop, "--replicas=1", "rm volume-"],
+    );
 
     let directory = tempfile::tempdir().unwrap();
     let save = |output: &str| {
@@ -470,6 +474,11 @@ fn repeating_a_step_leaves_the_saved_manifest_intact() {
         .unwrap()
         .unwrap();
     assert_eq!(std::fs::read_to_string(file.path()).unwrap(), "kind: List");
+    #[cfg(unix)]
+    assert_eq!(
+        std::os::unix::fs::MetadataExt::mode(&file.metadata().unwrap()) & 0o777,
+        0o600
+    );
 }
 
 #[test]
@@ -489,7 +498,10 @@ fn scaling_to_zero_announces_the_ephemeral_volumes() {
 fn the_finalizer_that_keeps_a_terminating_pv_is_named() {
     let fix = first_fix("terminating-pv-finalizer-not-named", "deploy/gallery");
     assert_contains(&instructions(&fix), "finalizer backup.example.com/protect");
-    assert_commands(&fix, &["--dry-run=client", RETAIN, "/metadata/finalizers"]);
+    assert_commands(
+        &fix,
+        &["--dry-run=client", RETAIN, "/metadata/finalizers", "rm "],
+    );
 }
 
 #[test]
@@ -535,7 +547,10 @@ fn a_terminating_pv_is_saved_before_its_pvc_goes() {
     let input = recorded_dump("pvc-and-pv-terminating");
     let fixes = report(&input).items.remove(0).fixes;
     assert_commands(&fixes[0], &[RETAIN]);
-    assert_commands(&fixes[1], &[RETAIN, "> tsunagu.pv.", "delete pod"]);
+    assert_commands(
+        &fixes[1],
+        &[RETAIN, "> tsunagu.pv.", "delete pod", "rm tsunagu.pv."],
+    );
     assert_eq!(fixes[1].strands.len(), 1);
     assert_contains(&warnings(&fixes[1]).concat(), "disappears with the PVC");
 }
@@ -565,8 +580,9 @@ fn a_reserved_pv_that_its_pvc_did_not_get_is_reported() {
     let answer = only_answer(&recorded_dump("reserved-pv-not-used"), "");
     assert_contains(
         &answer.headline,
-        "is reserved for PVC data-db-0, which uses another PV",
+        "is reserved for PVC data-db-0, which does not use it",
     );
+    assert!(!warnings(&answer.fixes[0]).concat().contains("empty"));
 }
 
 #[test]
@@ -582,11 +598,12 @@ fn pods_are_not_moved_to_a_released_pv_that_is_newer_or_on_no_node() {
                 true => item.replace(from, to),
                 false => item.into(),
             });
-        let fixes = report(&Vec::from_iter(items).join("\n- "))
-            .items
-            .remove(0)
-            .fixes;
-        assert!(fixes[0].commands.is_empty(), "{from}: {fixes:#?}");
+        let answers = report(&Vec::from_iter(items).join("\n- ")).items;
+        let mut fixes = answers.iter().flat_map(|it| &it.fixes);
+        assert!(
+            fixes.all(|it| it.commands.is_empty()),
+            "{from}: {answers:#?}"
+        );
     }
 }
 
@@ -627,7 +644,6 @@ fn a_static_pv_that_nearly_matches_comes_before_an_empty_volume() {
     for fix in others {
         assert_eq!(fix.strands, ["pv/photos-archive"]);
     }
-    assert_contains(&diagnostic.outlook, "a new, empty volume");
 }
 
 #[test]
@@ -635,8 +651,13 @@ fn a_static_pv_is_not_assigned_if_it_is_meant_for_another_pvc() {
     let other = "---\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: b, namespace: hr}\n\
         spec: {volumeName: photos-archive}\nstatus: {phase: Pending}\n";
     let dump = recorded_dump("static-pv-of-another-class") + other;
-    for fix in only_answer(&dump, "pvc/archive").fixes {
-        assert_eq!(fix.strands, ["pv/photos-archive"]);
+    let fixes = only_answer(&dump, "pvc/archive").fixes;
+    assert!(!fixes.is_empty());
+    for fix in fixes {
+        assert!(
+            !fix.commands.concat().contains("photos-archive"),
+            "{fix:#?}"
+        );
     }
 }
 

@@ -4,11 +4,11 @@ use crate::support::{
     all_cases, assert_commands, assert_contains, cases_in, diagnose, diagnose_one, fixture_files,
     instructions, recorded_dump, report, warnings,
 };
-use tsunagu_catalog::{Action, Operation, Step, catalog};
+use tsunagu_catalog::{Operation, catalog};
 use tsunagu_i18n::Lang;
-use tsunagu_parser::observed::{Claim, ClaimStatus, Observation, ObservedState, Volume};
+use tsunagu_parser::observed::{Claim, ClaimStatus, Observation, ObservedState};
 use tsunagu_parser::read;
-use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, Part, diagnose_objects};
+use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, ManualStep, diagnose_objects};
 
 /// The name of the PV that the tests add to an input.
 const VOLUME: &str = "earlier-data";
@@ -80,19 +80,14 @@ fn volume(phase: &str, fields: &str) -> String {
     )
 }
 
-/// Returns the PVs that may have the data of a PVC: that of an earlier PVC of its name, and one of
-/// its size that was made by hand, unless the input has an unbound PV that may be a closer match.
-fn volumes_for(claim: &Claim, observed: &ObservedState) -> Vec<String> {
+/// Returns the PV of an earlier PVC with the name of `claim`.
+fn released_volume(claim: &Claim) -> String {
     let (namespace, name) = (claim.meta.namespace_or_default(), claim.name());
     let claim_ref = format!("claimRef: {{namespace: {namespace}, name: {name}, uid: old}}");
-    let released = volume(
+    volume(
         "Released",
         &format!("capacity: {{storage: 9Ti}}, {claim_ref}"),
-    );
-    let has_no_rival = observed.volumes.iter().all(Volume::is_bound) && !claim.has_data_source;
-    let size = claim.request.value().filter(|_| has_no_rival);
-    let available = size.map(|size| volume("Available", &format!("capacity: {{storage: {size}}}")));
-    Vec::from_iter([released].into_iter().chain(available))
+    )
 }
 
 /// Returns whether a PVC has no PV yet, and could have had one before, unlike an ephemeral volume.
@@ -117,78 +112,70 @@ fn fix_text(fix: &LocalizedFix) -> String {
     .concat()
 }
 
-/// Returns whether the short answer names [`VOLUME`].
-fn names_volume(diagnostic: &LocalizedDiagnostic) -> bool {
-    let names = |part: &Part<'_>| match part {
-        Part::Evidence(reasons) => reasons.iter().any(|(_, it)| it.message.contains(VOLUME)),
-        Part::Fix(_, fix) => fix_text(fix).contains(VOLUME),
-        _ => false,
-    };
-    [&diagnostic.headline, &diagnostic.outlook]
-        .iter()
-        .any(|it| it.contains(VOLUME))
-        || diagnostic.layout(Lang::En).brief.iter().any(names)
+/// Returns whether the first fix is about [`VOLUME`] before it can start a pod.
+fn attends_to_volume(diagnostic: &LocalizedDiagnostic) -> bool {
+    diagnostic.fixes.first().is_some_and(|fix| {
+        let asks = fix.steps[0].manual == Some(ManualStep::Review);
+        fix_text(fix).contains(VOLUME) && (asks || !fix.strands.contains(&format!("pv/{VOLUME}")))
+    })
 }
 
-/// Returns whether a fix asks for a new volume, and has no caution that this is empty.
+/// Returns how often a fix says that a volume is empty, or looks for a PV to use instead.
+fn count_notices(fix: &LocalizedFix) -> usize {
+    let text = fix_text(fix);
+    let notices = ["empty", "If a PV has your data", "earlier data"];
+    notices.iter().map(|it| text.matches(it).count()).sum()
+}
+
+/// Returns whether a fix asks for a new volume, and does not say that this is empty.
 fn hides_empty_volume(fix: &LocalizedFix) -> bool {
     let text = instructions(fix).to_lowercase();
     let starts_word = |it: &&str| text.starts_with(it) || text.contains(&format!(" {it}"));
     NEW_VOLUME_PHRASES.iter().any(starts_word)
         && !EXISTING_DATA_PHRASES.iter().any(|it| text.contains(it))
-        && !warnings(fix).concat().contains("empty")
+        && count_notices(fix) == 0
 }
 
 #[test]
-fn an_answer_about_a_pending_pvc_names_the_pvs_that_may_have_its_data() {
+fn the_first_fix_for_a_pending_pvc_attends_to_the_pv_of_its_name() {
     let (mut count, mut silent) = (0, Vec::new());
     for (name, input) in inputs() {
         let observed = read(&input);
-        let Some(claim) = observed
-            .claims
-            .iter()
-            .find(|it| lacks_volume(it, &observed))
-        else {
+        let mut claims = observed.claims.iter();
+        let Some(claim) = claims.find(|it| lacks_volume(it, &observed)) else {
             continue;
         };
-        for volume in volumes_for(claim, &observed) {
-            let input = format!("{input}{volume}");
-            let object = format!("pvc/{}", claim.meta.name);
-            let named = diagnose_objects(&read(&input), &[&object], Lang::En).unwrap();
-            count += 1;
-            if ![named, report(&input)]
-                .iter()
-                .all(|it| it.items.iter().any(names_volume))
-            {
-                silent.push(format!("{name}{volume}"));
-            }
+        let input = format!("{input}{}", released_volume(claim));
+        let object = format!("pvc/{}", claim.meta.name);
+        let named = diagnose_objects(&read(&input), &[&object], Lang::En).unwrap();
+        count += 1;
+        if ![named, report(&input)]
+            .iter()
+            .all(|it| it.items.iter().any(attends_to_volume))
+        {
+            silent.push(name);
         }
     }
-    assert!(count > 100, "{count}");
+    assert!(count > 50, "{count}");
     assert!(silent.is_empty(), "{silent:#?}");
 }
 
 #[test]
-fn every_answer_to_a_provisioning_error_names_the_pv_that_may_have_the_data() {
+fn the_first_fix_for_every_provisioning_error_attends_to_the_earlier_data() {
     let claim = claim("data", "1Gi");
-    let volume = volume("Available", "capacity: {storage: 1Gi}");
+    let volume = released_volume(read(&claim).claims.iter().next().unwrap());
     let rules = catalog().rules().iter().filter(|rule| {
         matches!(
             rule.operation,
             Operation::Provision | Operation::AnyDriverCall
         ) && !rule.simulated
-            && rule
-                .steps()
-                .flat_map(Step::actions)
-                .all(|it| it != Action::RestorePvc)
     });
     let mut silent = Vec::new();
     for rule in rules {
         let error = provisioning_error("data", &rule.examples[0].replace('\n', " "));
         let input = format!("{claim}{volume}{error}");
-        let mut answers = diagnose_objects(&read(&input), &["pvc/data"], Lang::En).unwrap();
-        let answer = answers.items.remove(0);
-        if !names_volume(&answer) {
+        let answers = diagnose_objects(&read(&input), &["pvc/data"], Lang::En).unwrap();
+        if !attends_to_volume(&answers.items[0]) {
             silent.push(&rule.id);
         }
     }
@@ -197,13 +184,13 @@ fn every_answer_to_a_provisioning_error_names_the_pv_that_may_have_the_data() {
 
 #[test]
 fn a_fix_that_makes_a_new_volume_says_that_it_is_empty() {
-    let of_inputs = inputs().flat_map(|(name, input)| {
-        let answers = report(&input).items.into_iter();
-        let fixes = answers
-            .filter(|it| !it.outlook.contains("empty"))
-            .flat_map(|it| it.fixes);
-        fixes.map(move |fix| (name.clone(), fix))
-    });
+    let is_persistent = |input: &str| read(input).pods.iter().all(|it| it.ephemeral.is_empty());
+    let of_inputs = inputs()
+        .filter(|(_, it)| is_persistent(it))
+        .flat_map(|(name, input)| {
+            let fixes = report(&input).items.into_iter().flat_map(|it| it.fixes);
+            fixes.map(move |fix| (name.clone(), fix))
+        });
     let of_rules = catalog().rules().iter().flat_map(|rule| {
         let fixes = LocalizedFix::of_rule(rule, Lang::En).into_iter();
         fixes.map(|fix| (rule.id.clone(), fix))
@@ -239,15 +226,17 @@ fn the_pv_that_a_selector_matches_is_a_fix_of_its_own_and_comes_first() {
 #[test]
 fn a_misspelled_volume_name_is_corrected_before_a_pv_is_created() {
     let fixes = diagnose(&recorded_dump("volume-name-misspelled")).fixes;
-    assert_contains(&fixes[0].description, "reports-2024");
+    assert_contains(
+        &fixes[0].commands.concat(),
+        r#""volumeName":"reports-2024""#,
+    );
     assert_contains(&fixes[1].description, "Create a PV");
     assert_eq!(fixes[1].strands, ["pv/reports-2024"]);
 }
 
 #[test]
-fn a_merged_answer_names_the_pv_that_only_one_of_its_pvcs_may_need() {
+fn a_pvc_with_earlier_data_is_not_merged_into_the_answer_for_one_without() {
     let error = "failed to provision volume with StorageClass \"fast\": UnauthorizedOperation";
-    // The PV is not offered to a PVC of this name, as it is reserved in another namespace.
     let fields = "capacity: {storage: 2Gi}, claimRef: {namespace: old, name: b}";
     let input = [
         claim("a", "1Gi"),
@@ -256,9 +245,9 @@ fn a_merged_answer_names_the_pv_that_only_one_of_its_pvcs_may_need() {
         provisioning_error("a", error),
         provisioning_error("b", error),
     ];
-    let answer = diagnose_one(&input.concat());
-    assert_eq!(answer.object, "pvc/a");
-    assert!(names_volume(&answer), "{answer:#?}");
+    let answers = report(&input.concat()).items;
+    let answer = answers.iter().find(|it| it.object == "pvc/b").unwrap();
+    assert!(attends_to_volume(answer), "{answers:#?}");
 }
 
 #[test]
@@ -269,10 +258,9 @@ fn a_failing_provisioner_is_repaired_before_a_pv_of_another_class_is_taken() {
         volume("Available", "capacity: {storage: 1Gi}"),
         provisioning_error("data", error),
     ];
-    let answer = diagnose_one(&input.concat());
-    let first = &answer.fixes[0];
+    let first = &diagnose_one(&input.concat()).fixes[0];
     assert!(!first.commands.concat().contains("patch pv"), "{first:#?}");
-    assert_contains(&answer.outlook, VOLUME);
+    assert_eq!(count_notices(first), 1, "{first:#?}");
 }
 
 #[test]
@@ -283,7 +271,7 @@ fn a_restored_volume_is_not_called_empty() {
              Used By: <none>\nEvents:\n  Warning  ProvisioningFailed  8s  \
              persistentvolume-controller  storageclass.storage.k8s.io \"gone\" not found\n"
         ));
-        format!("{answer:?}").contains("empty")
+        count_notices(&answer.fixes[0]) > 0
     };
     assert!(described(""));
     assert!(!described(
@@ -291,59 +279,28 @@ fn a_restored_volume_is_not_called_empty() {
     ));
 }
 
-/// Returns how often the short answers for an object mention an empty volume, and their outlooks.
-fn cautions(input: &str, object: &str) -> (usize, String) {
-    let answers = diagnose_objects(&read(input), &[object], Lang::En)
-        .unwrap()
-        .items;
-    let outlooks = String::from_iter(answers.iter().map(|it| it.outlook.as_str()));
-    let first_fixes = answers.iter().filter_map(|it| it.fixes.first());
-    let text = outlooks.clone() + &String::from_iter(first_fixes.map(fix_text));
-    (text.matches("empty").count(), outlooks)
+/// Returns the first fix for an object.
+fn first_fix(input: &str, object: &str) -> LocalizedFix {
+    let answers = diagnose_objects(&read(input), &[object], Lang::En).unwrap();
+    let mut fixes = answers.items.into_iter().flat_map(|it| it.fixes);
+    fixes.next().unwrap_or_default()
 }
 
 #[test]
-fn an_unbound_or_missing_pvc_is_announced_once_whatever_blocks_its_pod() {
-    for (dump, object, caution, has_guess) in [
-        (
-            "cordon-and-pv-of-another-size",
-            "deploy/mail",
-            "PVC mail gets",
-            true,
-        ),
-        (
-            "cordon-and-renamed-pvc",
-            "deploy/blog",
-            "PVC blog-content gets",
-            false,
-        ),
-        // This answer is about the PVC itself.
+fn an_unbound_or_missing_pvc_gets_its_earlier_data_whatever_blocks_its_pod() {
+    for (dump, object, claim) in [
+        ("cordon-and-pv-of-another-size", "deploy/mail", "mail"),
+        ("cordon-and-renamed-pvc", "deploy/blog", "blog-content"),
         (
             "quota-refuses-pvc-after-reinstall",
             "sts/orders-db",
-            "A new volume starts empty",
-            true,
+            "data-orders-db-0",
         ),
     ] {
-        let (count, outlooks) = cautions(&recorded_dump(dump), object);
-        assert_eq!(count, 1, "{dump}");
-        assert_contains(&outlooks, caution);
-        assert_eq!(outlooks.contains("may be on PV"), has_guess, "{dump}");
+        let fix = first_fix(&recorded_dump(dump), object);
+        assert_contains(&fix.commands.concat(), &format!(r#""name":"{claim}""#));
+        assert!(fix.strands.is_empty(), "{fix:#?}");
     }
-}
-
-#[test]
-fn only_a_pvc_that_is_sure_to_bind_to_an_existing_pv_goes_unannounced() {
-    let count = |fields: &str| {
-        let volume = volume("Available", &format!("capacity: {{storage: 1Gi}}{fields}"));
-        let input = claim("data", "1Gi") + &volume.replace("by-hand", "fast");
-        cautions(&input, "pvc/data").0
-    };
-    assert_eq!(count(""), 0);
-    assert_eq!(count(", claimRef: {namespace: shop, name: data}"), 0);
-    let zonal = ", nodeAffinity: {required: {nodeSelectorTerms: \
-                 [{matchExpressions: [{key: zone, operator: In, values: [a]}]}]}}";
-    assert_eq!(count(zonal), 1);
 }
 
 #[test]
@@ -353,7 +310,11 @@ fn an_ephemeral_volume_is_not_announced() {
             "---\napiVersion: v1\nkind: Pod\nmetadata: {{name: web, namespace: shop}}\n\
              spec: {{volumes: [{{name: tmp, {source}}}]}}\nstatus:\n  phase: Pending\n"
         );
-        cautions(&(claim("web-tmp", "1Gi") + &pod), "pod/web").0
+        let error = provisioning_error("web-tmp", "storageclass.storage.k8s.io \"fast\" not found");
+        count_notices(&first_fix(
+            &[claim("web-tmp", "1Gi"), pod, error].concat(),
+            "pod/web",
+        ))
     };
     assert_eq!(count("persistentVolumeClaim: {claimName: web-tmp}"), 1);
     assert_eq!(count("ephemeral: {}"), 0);
@@ -363,7 +324,10 @@ fn an_ephemeral_volume_is_not_announced() {
 fn a_pvc_whose_error_is_about_its_data_source_is_not_announced() {
     let count = |error: &str| {
         let message = format!("failed to provision volume with StorageClass \"fast\": {error}");
-        cautions(&provisioning_error("data", &message), "pvc/data").0
+        count_notices(&first_fix(
+            &provisioning_error("data", &message),
+            "pvc/data",
+        ))
     };
     assert_eq!(count("UnauthorizedOperation"), 1);
     assert_eq!(count("failed to adjust resource pvc-1"), 1);
@@ -385,7 +349,7 @@ fn a_refused_pvc_is_announced_if_the_last_event_is_about_its_pod() {
          error: failed to create PVC data-db-0: {error}\n"
     ));
     assert_eq!(answer.object, "pod/db-0");
-    assert_contains(&answer.outlook, "PVC data-db-0 gets a new, empty volume");
+    assert_eq!(count_notices(&answer.fixes[0]), 1);
 }
 
 #[test]
@@ -393,9 +357,7 @@ fn a_host_path_that_may_not_follow_its_pod_is_announced() {
     let is_announced = |source: &str| {
         let fields = format!("claimRef: {{namespace: shop, name: data, uid: old}}, {source}");
         let input = claim("data", "1Gi") + &volume("Released", &fields);
-        cautions(&input, "pvc/data")
-            .1
-            .contains("stay on their node")
+        instructions(&first_fix(&input, "pvc/data")).contains("Look at /mnt/data on each node")
     };
     assert!(is_announced("hostPath: {path: /mnt/data}"));
     assert!(!is_announced("nfs: {server: files, path: /data}"));

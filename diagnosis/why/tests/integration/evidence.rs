@@ -90,7 +90,7 @@ fn a_misspelled_class_is_corrected_although_a_pv_of_another_class_fits() {
     );
     assert!(!diagnostic.headline.contains("other-team"));
     for fix in &diagnostic.fixes {
-        assert_eq!(fix.strands, ["pv/other-team"], "{fix:#?}");
+        assert!(fix.strands.is_empty(), "{fix:#?}");
         assert!(!fix.commands.concat().contains("other-team"), "{fix:#?}");
     }
 }

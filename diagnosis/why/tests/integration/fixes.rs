@@ -389,11 +389,7 @@ fn a_missing_pvc_is_rebound_to_its_retained_pv() {
     let diagnostic = diagnose(&recorded_dump("pvc-deleted-pv-retained"));
     assert_commands(
         &diagnostic.fixes[0],
-        &[
-            "go-template",
-            "create -f tsunagu.released.pvc.data.yaml",
-            "/spec/claimRef/uid",
-        ],
+        &["' | kubectl create -f - -n released", "/spec/claimRef/uid"],
     );
 }
 
@@ -501,9 +497,11 @@ fn uses_deleted_object(lines: &[&str]) -> bool {
 
 /// Returns the first rule that a fix violates.
 fn violated_rule(fix: &LocalizedFix, is_known_error: bool) -> Option<&'static str> {
+    const SAVE: &str = "(set -C; umask 077; ";
     let mut lines = command_lines(fix);
     // The catalog also has commands for nodes and clouds, which its build checks.
     lines.retain(|line| !is_known_error || line.contains("kubectl"));
+    lines.retain(|line| !line.starts_with("ls -la "));
     let has = |fragment: &str| lines.iter().any(|line| line.contains(fragment));
     let is_blocking = |line: &str| line.contains("kubectl delete") || line.contains("kubectl wait");
     let is_namespaced = |line: &str| {
@@ -550,17 +548,28 @@ fn violated_rule(fix: &LocalizedFix, is_known_error: bool) -> Option<&'static st
             fix.deletes.is_empty() || warns(fix, "will be deleted"),
         ),
         (
-            "a command is one plain call of kubectl",
+            "a command consists of plain calls of kubectl, and deletes only a saved manifest",
             lines.iter().all(|line| {
-                let line = line.strip_prefix("(set -C; ").unwrap_or(line);
-                line.starts_with("kubectl ") && !line.contains(['\n', '|', '$', '&', ';', '`'])
+                let line = line.strip_prefix(SAVE).unwrap_or(line);
+                let mut calls = line.split(" | ").flat_map(|it| it.split(" && "));
+                calls.all(|call| {
+                    (call.starts_with("kubectl ") || call.starts_with("rm tsunagu."))
+                        && !call.contains(['\n', '|', '$', '&', ';', '`'])
+                })
             }),
         ),
         (
-            "a saved file is never overwritten",
+            "a saved file is private, and never overwritten",
             lines
                 .iter()
-                .all(|line| !line.contains(" > ") || line.starts_with("(set -C; ")),
+                .all(|line| !line.contains(" > ") || line.starts_with(SAVE)),
+        ),
+        (
+            "a saved file is deleted",
+            (lines.iter().filter_map(|line| line.rsplit_once(" > "))).all(|(_, file)| {
+                let mut removals = fix.commands.iter().filter_map(|it| it.split_once("rm "));
+                removals.any(|(_, files)| files.contains(file.trim_end_matches(')')))
+            }),
         ),
         (
             "a command is printed once",
@@ -625,7 +634,7 @@ fn violated_rule(fix: &LocalizedFix, is_known_error: bool) -> Option<&'static st
             "a saved pod or StatefulSet gets a server-side dry run",
             !lines
                 .iter()
-                .any(|line| line.contains("create -f") && !line.contains(".pvc."))
+                .any(|line| line.contains("create -f tsunagu") && !line.contains(".pvc."))
                 || has("--dry-run=server"),
         ),
         (
@@ -978,7 +987,7 @@ fn an_interrupted_rebinding_is_resumed() {
     let diagnostic = diagnose(&recorded_dump("interrupted-rebinding"));
     assert_commands(
         &diagnostic.fixes[0],
-        &["go-template", "create -f tsunagu.limitrange.pvc."],
+        &["' | kubectl create -f - -n limitrange"],
     );
 }
 
@@ -986,7 +995,10 @@ fn an_interrupted_rebinding_is_resumed() {
 fn a_released_pv_that_is_not_deleted_yet_can_still_be_retained() {
     let input = recorded_dump("pvc-deleted-pv-retained")
         .replace("ReclaimPolicy: Retain", "ReclaimPolicy: Delete");
-    assert_commands(&diagnose(&input).fixes[0], &[RETAIN, "/spec/claimRef/uid"]);
+    assert_commands(
+        &diagnose(&input).fixes[0],
+        &[RETAIN, "create -f -", "/spec/claimRef/uid"],
+    );
 }
 
 #[test]
@@ -998,7 +1010,11 @@ fn a_released_pv_is_assigned_to_another_pvc_only_if_its_own_is_gone() {
     assert!(own.recovery_secs.is_some(), "{own:#?}");
     let other = diagnose_object(&input, "pvc/aaa");
     assert!(
-        !format!("{other:?}").contains("static-released-1"),
+        other
+            .fixes
+            .iter()
+            .flat_map(|it| &it.commands)
+            .all(|it| !it.contains(r#""name":"aaa""#)),
         "{other:#?}"
     );
 
@@ -1177,8 +1193,14 @@ fn a_pv_at_risk_on_a_dead_node_appears_only_in_the_fixes_that_affect_it() {
 #[test]
 fn a_new_pv_needs_labels_only_if_the_pvc_has_a_selector() {
     let input = case("recorded/static-pv-too-small").text();
-    let fix = &diagnose(&input).fixes[1];
-    assert_contains(&instructions(fix), "If the PVC has a selector");
+    let fixes = diagnose(&input).fixes;
+    let creation = fixes
+        .iter()
+        .find(|it| it.description.starts_with("Create a PV"));
+    assert_contains(
+        &instructions(creation.unwrap()),
+        "If the PVC has a selector",
+    );
 }
 
 #[test]

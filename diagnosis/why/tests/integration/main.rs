@@ -10,6 +10,7 @@ mod damaged_input;
 mod data;
 mod diagnostics;
 mod drain;
+mod earlier_data;
 mod empty_volumes;
 mod etcd;
 mod evidence;

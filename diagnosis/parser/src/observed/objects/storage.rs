@@ -2,8 +2,8 @@
 
 use super::meta::{Meta, Object, objects};
 use crate::observed::values::{
-    AccessModeList, ClaimStatus, Fact, Kind, Observation, Owner, Parsed, Size, TextFact, Topology,
-    VolumeMode, VolumeStatus, non_empty, text,
+    AccessModeList, ClaimStatus, Fact, Kind, Observation, ObservedTime, Owner, Parsed, Size,
+    TextFact, Topology, VolumeMode, VolumeStatus, non_empty, text,
 };
 use crate::unnamed::Unnamed;
 use tsunagu_manifests::drivers::NO_PROVISIONER;
@@ -73,6 +73,13 @@ objects! {
         handle: TextFact,
         /// Whether it was dynamically provisioned.
         provisioned: Option<bool>,
+        /// Whether the PV controller picked it for its PVC (`pv.kubernetes.io/bound-by-controller`),
+        /// as opposed to a provisioner or a person who wrote its `claimRef`.
+        is_picked: bool,
+        /// When it entered its phase.
+        phase_since: ObservedTime,
+        /// The `path` of its `hostPath`.
+        host_path: Option<String>,
     }
     /// A StorageClass.
     StorageClass: StorageClass {
@@ -131,6 +138,11 @@ impl Claim {
     /// Returns whether its deletion has been requested.
     pub fn is_terminating(&self) -> bool {
         self.meta.deletion_requested_at.is_some() || self.status.is(ClaimStatus::Terminating)
+    }
+
+    /// Returns whether it is known to be Pending.
+    pub fn is_pending(&self) -> bool {
+        self.status.is(ClaimStatus::Pending)
     }
 
     /// Returns whether it selects its PV by label.

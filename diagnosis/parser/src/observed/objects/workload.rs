@@ -2,6 +2,7 @@
 
 use super::constraints::Constraints;
 use super::meta::{Meta, Object, objects};
+use super::mount::Mount;
 use super::node::Node;
 use super::policy::JobPolicy;
 use super::storage::Claim;
@@ -42,6 +43,8 @@ objects! {
         settings: Vec<Fact<String>>,
         /// The names of the PVCs that it mounts.
         claims: Option<Vec<Fact<String>>>,
+        /// What its containers mount. Of `describe` output, only the `hostPath` volumes are read.
+        mounts: Vec<Mount>,
         /// The names of the PVCs of its generic ephemeral volumes.
         ephemeral: Vec<String>,
         /// The names of the PVCs that all of its volumes refer to with `readOnly`.
@@ -158,6 +161,16 @@ impl Pod {
             .unwrap_or(self.status.value().is_some_and(PodStatus::is_terminal))
     }
 
+    /// Returns whether its containers have started, so that they may have written to its volumes.
+    pub fn has_started(&self) -> bool {
+        let has_run = |it: &PodStatus| *it == PodStatus::Running || it.has_crashed();
+        self.phase_running
+            || self.running == Some(true)
+            || self.finished_at.is_some()
+            || self.ready.value() == Some(&true)
+            || self.status.value().is_some_and(has_run)
+    }
+
     /// Whether it was observed to be Ready and is not Terminating.
     pub fn is_ready(&self) -> bool {
         self.ready.as_ref().is_some_and(|ready| ready.value)
@@ -176,13 +189,16 @@ impl Pod {
     /// Whether the pod's nodeSelector, node affinity and tolerations allow a node. If the node's
     /// labels are unknown, the nodeSelector is assumed to match.
     pub fn allows(&self, node: &Node) -> bool {
+        let mut taints = node.custom_taints();
+        self.selects(node) && taints.all(|taint| self.constraints.scheduling.tolerates(&taint))
+    }
+
+    /// Like [`Pod::allows`], but ignores taints.
+    pub fn selects(&self, node: &Node) -> bool {
         let scheduling = &self.constraints.scheduling;
         let has_label = |label: &Fact<_>| node.labels.contains(&label.value);
         let matches_selector = node.labels.is_empty() || self.selector.iter().all(has_label);
         matches_selector
-            && node
-                .custom_taints()
-                .all(|taint| scheduling.tolerates(&taint))
             && (scheduling.node_affinity.is_none()
                 || scheduling.matches_node(&node.meta.name, &node.model_labels()))
     }
@@ -235,6 +251,19 @@ impl Workload {
             _ => Kind::Deployment,
         };
         (kind, &self.meta.namespace, &self.meta.name)
+    }
+
+    /// Returns whether the replacement of one of its pods gets the current template. A StatefulSet
+    /// recreates the pods below its partition from their own revision.
+    pub fn updates(&self, pod: &Pod) -> bool {
+        let ordinal = pod
+            .meta
+            .name
+            .rsplit('-')
+            .next()
+            .and_then(|it| it.parse().ok());
+        self.strategy != Some(WorkloadKind::StatefulSet)
+            || ordinal.is_none_or(|it: u32| it >= self.stateful.first_updated_ordinal())
     }
 
     /// Whether `pod`, which must belong to this workload, is known to have been created from the

@@ -121,6 +121,22 @@ impl ObservedTime {
         Some(self.min_age_secs?.saturating_add(self.uncertainty?))
     }
 
+    /// Returns by how many seconds it is at least after `other`, if the input shows that. The number
+    /// is negative if it may be before.
+    pub fn seconds_after(self, other: ObservedTime) -> Option<i64> {
+        match self.timestamp.zip(other.timestamp) {
+            Some((own, other)) => Some(own - other),
+            None => other
+                .min_age_secs?
+                .checked_signed_diff(self.max_age_secs()?),
+        }
+    }
+
+    /// Returns whether it is known to be after `other`.
+    pub fn is_after(self, other: ObservedTime) -> bool {
+        self.seconds_after(other) > Some(0)
+    }
+
     /// Merges a later observation. An age from a table and a timestamp from a manifest complement
     /// each other.
     pub fn update(&mut self, later: ObservedTime) {

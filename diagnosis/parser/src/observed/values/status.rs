@@ -121,7 +121,7 @@ impl PodStatus {
         self.other().contains("Image")
     }
 
-    fn has_crashed(&self) -> bool {
+    pub(crate) fn has_crashed(&self) -> bool {
         self.is_crash_loop() || matches!(self, Self::Error | Self::InitError)
     }
 

@@ -31,6 +31,7 @@ pub(super) fn read_spec(manifest: &YamlNode<'_>, pod: &mut Pod, extra_label: Opt
         Fact::new(names, gates.line)
     });
     read_volumes(manifest.list_at(&["spec", "volumes"]), pod);
+    pod.mounts = super::mounts::read(manifest);
 }
 
 /// Reads the PVCs that `spec.volumes` refers to or creates.

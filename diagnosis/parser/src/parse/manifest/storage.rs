@@ -2,10 +2,10 @@
 
 use super::allowlist::unmodeled_fields;
 use super::meta::{annotation, built_in_kind, owner_references, parse_owner, read_meta};
-use super::{strings, text_fact};
+use super::{strings, text_fact, timestamp};
 use crate::observed::{
-    AccessModeList, Attachment, Claim, ClaimStatus, Fact, Kind, Parsed, Snapshot, StorageClass,
-    TextFact, Volume, VolumeStatus, fact, parsed,
+    AccessModeList, Attachment, Claim, ClaimStatus, Fact, Kind, ObservedTime, Parsed, Snapshot,
+    StorageClass, TextFact, Volume, VolumeStatus, fact, parsed,
 };
 use crate::syntax::tree::{Value, YamlNode};
 use tsunagu_manifests::labels::{labels, selector, terms};
@@ -84,6 +84,10 @@ pub(super) fn read_volume(manifest: &YamlNode<'_>, volume: &mut Volume) {
     read_meta(manifest, &mut volume.meta);
     volume.labels = labels(manifest.at(&["metadata", "labels"]));
     volume.provisioned = Some(annotation(manifest, "pv.kubernetes.io/provisioned-by").is_some());
+    volume.is_picked = annotation(manifest, "pv.kubernetes.io/bound-by-controller").is_some();
+    volume.phase_since =
+        ObservedTime::from_timestamp(timestamp(manifest, &["status", "lastPhaseTransitionTime"]));
+    volume.host_path = (manifest.text_at(&["spec", "hostPath", "path"])).map(Into::into);
 
     volume.claim = manifest.at(&["spec", "claimRef"]).and_then(|reference| {
         let namespace = reference.text_at(&["namespace"]).unwrap_or_default();

@@ -5,7 +5,9 @@ use super::meta::{annotation, owner_references, parse_owner, read_meta};
 use super::storage::read_claim;
 use super::{pod, text_fact};
 use crate::observed::unapplied::IntOrPercent;
-use crate::observed::{Claim, Fact, JobPolicy, Kind, REVISION_LABEL, Workload, parsed};
+use crate::observed::{
+    Claim, Fact, JobPolicy, Kind, MountSource, REVISION_LABEL, Workload, parsed,
+};
 use crate::syntax::tree::YamlNode;
 use tsunagu_model::cluster::{Label, StatefulSetPolicy, WorkloadKind};
 
@@ -52,6 +54,12 @@ pub(super) fn read_workload(manifest: &YamlNode<'_>, kind: Kind, workload: &mut 
     workload.claim_templates = manifest.read_list(&["spec", "volumeClaimTemplates"], |template| {
         claim_template(template, &workload.meta.namespace)
     });
+    // A template replaces the pod's volume of the same name.
+    for mount in &mut workload.template.mounts {
+        if (workload.claim_templates.iter()).any(|it| it.meta.name == mount.volume) {
+            mount.source = MountSource::ClaimTemplate;
+        }
+    }
 }
 
 pub(super) fn read_cron_job(manifest: &YamlNode<'_>, workload: &mut Workload) {

@@ -66,10 +66,16 @@ impl Check<'_, '_> {
         let namespace = &self.subject.namespace;
         let losses = effects.persistent_losses();
         let mut cautions = Vec::from_iter(losses.map(|loss| loss.description(namespace)));
-        let announced = &self.plan.announced_claims;
-        let mut empty = effects.bindings.iter().filter(|binding| binding.is_empty);
-        if announced.is_empty() || empty.any(|binding| !announced.contains(&binding.claim)) {
-            cautions.extend(effects.describe_new_volume());
+        let missing = effects
+            .undescribed_data()
+            .filter(|it| !self.plan.asked.contains(it));
+        cautions.extend(missing.map(|it| it.description(namespace)));
+        let looks_for_data = |it: &Action| matches!(it.inner(), Action::Review(it) if it.released);
+        if effects.starts_empty() && !self.plan.iter().any(looks_for_data) {
+            cautions.push(localized!(
+                "新しいボリュームは空です。",
+                "A new volume starts empty."
+            ));
         }
         cautions.extend(effects.describe_scratch_data(namespace));
         cautions.extend(effects.detached.iter().map(|it| detached_caution(it)));

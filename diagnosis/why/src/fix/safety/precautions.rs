@@ -8,7 +8,7 @@ use crate::diagnostic::action::{Action, Advice, ClaimEdit, Manifest, PodEdit};
 use crate::diagnostic::plan::{Instruction, Intent, PlannedStep};
 use crate::diagnostic::{ManualStep, RiskKind};
 use crate::evidence::infer_owner;
-use crate::fix::{reclaim, script};
+use crate::fix::script;
 use crate::text::localized;
 use std::collections::BTreeSet;
 use tsunagu_convert::coverage::Gap;
@@ -36,7 +36,6 @@ impl Check<'_, '_> {
         self.start_workloads_again();
         self.forestall_evictions();
         let unprotected = self.possible_effects();
-        self.reclaim_volumes(&unprotected);
         self.keep_scaling_harmless(&unprotected);
         self.restore_pods();
         self.restore_claims();
@@ -63,6 +62,10 @@ impl Check<'_, '_> {
         self.plan.steps.sort_by_key(|step| !is_retain(step));
 
         let mut unobserved = self.effects().unobserved.clone();
+        // An alternative is shown below a fix that has this step.
+        unobserved.released = self.possible_effects().unobserved.released
+            && !self.plan.is_conditional
+            && self.plan.steps.iter().any(|it| it.instruction.is_main());
         if let Some(namespace) = unobserved.namespace.as_mut().filter(|it| it.is_empty()) {
             namespace.clone_from(&self.subject.namespace);
         }
@@ -70,11 +73,9 @@ impl Check<'_, '_> {
             let position = self.plan.steps.partition_point(is_retain);
             (self.plan.steps).insert(position, Action::Review(unobserved).into());
         }
-        // The step that decides whether the plan applies at all only reads.
-        let is_condition = |step: &PlannedStep| {
-            (step.action.advice()).is_some_and(|it| it.manual == Some(ManualStep::Review))
-        };
-        self.plan.steps.sort_by_key(|step| !is_condition(step));
+        self.plan
+            .steps
+            .sort_by_key(|step| !step.action.is_condition());
     }
 
     fn start_workloads_again(&mut self) {
@@ -151,18 +152,6 @@ impl Check<'_, '_> {
                 .then_some(Action::CheckDriver { driver, object })
         });
         self.plan.prepend(step);
-    }
-
-    /// Returns its earlier data to each PVC that would get an empty volume, such as that of a
-    /// replica that does not exist yet.
-    fn reclaim_volumes(&mut self, effects: &Effects<'_>) {
-        let stranded = effects.losses.iter().filter(|loss| {
-            (loss.cause, loss.kind.is_deletion()) == (LossCause::Released, false)
-                && !self.plan.abandoned.contains(&loss.volume.name)
-        });
-        let claims = stranded.map(|loss| &loss.volume.claim);
-        let steps = claims.filter_map(|claim| reclaim(self.index, &claim.namespace, &claim.name));
-        self.plan.prepend(Vec::from_iter(steps));
     }
 
     /// Keeps a StatefulSet that is scaled down from deleting its PVCs, including those that the
@@ -291,10 +280,10 @@ impl Check<'_, '_> {
 
     /// Returns the PVs whose PVCs go away as a side effect although they are needed, each with the
     /// binding of the next PVC, if something refers to that.
-    fn lost_claims<'e, 's>(
+    fn lost_claims<'e>(
         &self,
-        effects: &'e Effects<'s>,
-    ) -> Vec<(&'e VolumeRef, Option<&'e Binding<'s>>)> {
+        effects: &'e Effects<'_>,
+    ) -> Vec<(&'e VolumeRef, Option<&'e Binding>)> {
         let bindings = effects.bindings.iter();
         let lost = bindings
             .clone()

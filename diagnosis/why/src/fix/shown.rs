@@ -1,0 +1,191 @@
+//! Turns the plans of a diagnostic into the fixes that are shown, so that the first of them starts
+//! no pod without its data.
+
+use super::rehearsal::rehearse;
+use super::{Fix, catalog, earlier_data};
+use crate::diagnostic::action::{Action, Advice};
+use crate::diagnostic::plan::PlannedStep;
+use crate::diagnostic::{Diagnostic, ManualStep, Plan};
+use crate::evidence::Evidence;
+use crate::simulation::Resolution;
+use crate::text::localized;
+use tsunagu_convert::{Index, ObjectRef};
+use tsunagu_effects::{Change, Data};
+use tsunagu_parser::message::MessageKind;
+use tsunagu_parser::observed::{Kind, ObservedState};
+
+/// The maximum number of questions with which a fix starts.
+const MAX_QUESTIONS: usize = 3;
+
+/// A diagnostic whose plans have passed the safety check. Only this can be localized.
+pub(crate) struct CheckedDiagnostic {
+    pub(crate) diagnostic: Diagnostic,
+    pub(crate) fixes: Vec<Fix>,
+}
+
+/// Runs the safety check on the diagnostics that will be shown.
+pub(crate) fn check_diagnostics(
+    observed: &ObservedState,
+    diagnostics: Vec<Diagnostic>,
+) -> Vec<CheckedDiagnostic> {
+    let evidence = Evidence::new(observed);
+    let check = |diagnostic| CheckedDiagnostic {
+        fixes: check_all(&evidence, &diagnostic),
+        diagnostic,
+    };
+    diagnostics.into_iter().map(check).collect()
+}
+
+/// Returns the fixes of a diagnostic as they are shown. If its best plan leaves a pod without its
+/// data, the first fix returns or protects that data instead, or else starts by asking about it.
+pub(crate) fn check_all(evidence: &Evidence<'_>, diagnostic: &Diagnostic) -> Vec<Fix> {
+    let index = &evidence.index;
+    let subjects = diagnostic.subjects();
+    let checker = Checker {
+        index,
+        subject: diagnostic.subject(),
+        premises: subjects.flat_map(|it| premises(evidence, it)).collect(),
+    };
+    let plans = expand_rules(index, diagnostic).into_iter();
+    let (mut plans, mut fixes): (Vec<_>, Vec<_>) =
+        plans.filter_map(|it| checker.keep_data(it)).unzip();
+    if diagnostic.resolution == Resolution::Healthy {
+        return fixes;
+    }
+
+    let follow_up = localized!(
+        "もう一度診断します。ここまでの手順でデータは保護されますが、復旧するとは限りません。",
+        "Run the diagnosis again. The steps above protect the data, but may not be enough to recover."
+    );
+    let is_stuck = !fixes.is_empty() || diagnostic.resolution == Resolution::NeedsAction;
+    let follow_up = is_stuck.then(|| super::safety::diagnose_again(follow_up));
+    let nothing = Plan::from_steps(follow_up);
+    let unchanged = checker.check(nothing.clone());
+    let first = fixes.first().unwrap_or(&unchanged);
+    let returned = earlier_data::return_missing(index, first, &checker.subject);
+    let returned = returned.and_then(|it| checker.verify(nothing.clone().after(it)));
+    let returned = returned.filter(|(_, it)| it.missing_data() != first.missing_data());
+    let protects = || {
+        unchanged
+            .steps()
+            .iter()
+            .any(|it| it.is_precaution && it.manual.is_none())
+    };
+    if let Some((plan, fix)) = returned {
+        plans.insert(0, plan);
+        fixes.insert(0, fix);
+    } else if fixes.first().is_none_or(Fix::loses_data) && protects() {
+        fixes.insert(0, unchanged);
+        return fixes;
+    }
+    if let Some(first) = fixes.first_mut().filter(|it| !it.missing_data().is_empty()) {
+        *first = checker.ask_first(plans.swap_remove(0), first);
+    }
+    fixes
+}
+
+/// Checks the plans for one object.
+struct Checker<'a, 's> {
+    index: &'a Index<'s>,
+    subject: ObjectRef,
+    premises: Vec<Change>,
+}
+
+impl Checker<'_, '_> {
+    fn check(&self, plan: Plan) -> Fix {
+        let premises = self.premises.clone();
+        Fix::check(self.index, &self.subject, Plan { premises, ..plan })
+    }
+
+    /// Simulates a plan with its precautions. Returns `None` if it does not work.
+    fn verify(&self, plan: Plan) -> Option<(Plan, Fix)> {
+        let plan = rehearse(self.index, &self.subject, plan, |it| self.check(it))?;
+        Some((plan.clone(), self.check(plan)))
+    }
+
+    /// Checks a plan. One that the search for fixes has not simulated is simulated now, and first
+    /// reserves the PVs with earlier data, if that is all it takes to return them.
+    fn keep_data(&self, plan: Plan) -> Option<(Plan, Fix)> {
+        let fix = self.check(plan.clone());
+        if plan.simulated.is_some() && plan.rule.is_none() {
+            return Some((plan, fix));
+        }
+        let reserves = earlier_data::return_missing(self.index, &fix, &self.subject);
+        let reserves =
+            reserves.filter(|it| it.iter().all(|it| matches!(it, Action::ReclaimVolume(_))));
+        (reserves.and_then(|it| self.verify(plan.clone().after(it))))
+            .or_else(|| self.verify(plan.clone()))
+            // The steps of a rule also act on things that the simulator does not have.
+            .or(plan.rule.map(|_| (plan, fix)))
+    }
+
+    /// Starts a plan with what the user has to find out or accept about the data that `fix` misses.
+    fn ask_first(&self, mut plan: Plan, fix: &Fix) -> Fix {
+        // A rule says by itself when to give up a volume.
+        let is_said = |it: &Data| plan.rule.is_some() && matches!(it, Data::Replaced(_));
+        let missing = fix.missing_data().iter().filter(|it| !is_said(&it.data));
+        let missing = Vec::from_iter(missing.take(MAX_QUESTIONS).cloned());
+        let questions = missing.iter().map(|it| {
+            let question = earlier_data::question(it, &self.subject.namespace);
+            PlannedStep::supporting(question, Advice::new(ManualStep::Review))
+        });
+        plan.steps.splice(..0, questions);
+        plan.asked = missing;
+        self.check(plan)
+    }
+}
+
+/// Returns the plans of a diagnostic, with the steps and the alternatives of its catalog rule.
+fn expand_rules(index: &Index<'_>, diagnostic: &Diagnostic) -> Vec<Plan> {
+    let mut plans = Vec::new();
+    for plan in diagnostic.fixes.iter().cloned() {
+        let (plan, alternatives) = match plan.rule {
+            Some(rule) => catalog::follow_rule(plan, rule, diagnostic, index),
+            None => (plan, Vec::new()),
+        };
+        // An alternative is in the short answer only along with the fix that it replaces.
+        let is_conditional = plans.is_empty();
+        plans.push(plan);
+        plans.extend(alternatives.into_iter().map(|plan| Plan {
+            is_conditional,
+            ..plan
+        }));
+    }
+    plans
+}
+
+/// Returns what the events say about the PVCs of a diagnosed object, which a paste may not list.
+fn premises(evidence: &Evidence<'_>, subject: ObjectRef) -> Vec<Change> {
+    let observed = evidence.observed;
+    let claims = match subject.kind {
+        Kind::Pod => subject
+            .find(&observed.pods)
+            .map(|it| evidence.claims_of(it)),
+        Kind::Pvc => subject.find(&observed.claims).map(|it| vec![it]),
+        _ => None,
+    };
+    let pending = |claim: ObjectRef| [Change::AssumePending(claim.clone()), Change::Unblock(claim)];
+    let Some(claims) = claims else {
+        // A StatefulSet may have failed to create the object, or a PVC of its own.
+        let failures = observed.events.iter().filter(|event| {
+            let name = match subject.kind {
+                Kind::Pod => event.message.get("pod"),
+                Kind::Pvc => event.message.get("claim"),
+                kind => (kind == event.kind).then_some(event.name.as_str()),
+            };
+            event.message.kind == MessageKind::CreateFailed
+                && event.namespace == subject.namespace
+                && name == Some(&subject.name)
+        });
+        let changes = failures.flat_map(|event| {
+            let object = |kind, name| ObjectRef::new(kind, &event.namespace, name);
+            let claim = event.message.get("claim").map(|it| object(Kind::Pvc, it));
+            let set = Change::Unblock(object(event.kind, &event.name));
+            claim.into_iter().flat_map(pending).chain([set])
+        });
+        return Vec::from_iter(changes.chain([Change::Unblock(subject.clone())]));
+    };
+    let claims = claims.into_iter().filter(|it| evidence.is_pending(it));
+    let claims = claims.map(ObjectRef::from_object).flat_map(pending);
+    Vec::from_iter(claims.chain([Change::Unblock(subject)]))
+}

@@ -1,0 +1,125 @@
+//! Tests that the first fix gives a pod its data, and that a first install is not taken to have any.
+
+use crate::support::{assert_commands, assert_contains, instructions, recorded_dump, warnings};
+use tsunagu_i18n::Lang;
+use tsunagu_parser::read;
+use tsunagu_why::{LocalizedDiagnostic, ManualStep, Resolution, diagnose_objects};
+
+fn answer(input: &str, object: &str) -> LocalizedDiagnostic {
+    let answers = diagnose_objects(&read(input), &[object], Lang::En);
+    answers.unwrap().items.remove(0)
+}
+
+#[test]
+fn a_pod_is_not_started_on_the_empty_volume_of_a_reinstall() {
+    const EARLIER: &str = "pvc-29f7abc4-a50a-4e71-8916-b29fccdaab60";
+    let fixes = answer(
+        &recorded_dump("reinstall-on-bound-empty-pvc"),
+        "deploy/wiki",
+    )
+    .fixes;
+    assert_eq!(fixes[0].steps[0].manual, Some(ManualStep::Review));
+    let [.., create, unblock] = &fixes[0].commands[..] else {
+        panic!("{fixes:#?}");
+    };
+    assert_contains(
+        &fixes[0].commands[0],
+        &format!(r#""volumeName":"{EARLIER}""#),
+    );
+    assert_contains(create, "create -f tsunagu.wiki.pvc.wiki.yaml");
+    assert_contains(unblock, "patch deployment wiki");
+    assert_eq!(fixes.last().unwrap().strands, [format!("pv/{EARLIER}")]);
+}
+
+#[test]
+fn an_exceeded_quota_is_raised_before_a_pvc_is_deleted() {
+    let fix = &answer(
+        &recorded_dump("reinstall-over-exceeded-quota"),
+        "deploy/docs",
+    )
+    .fixes[0];
+    let first_steps = Vec::from_iter(fix.steps[..2].iter().map(|it| it.manual));
+    assert_eq!(
+        first_steps,
+        [ManualStep::Review, ManualStep::RaiseQuota].map(Some)
+    );
+    assert_contains(&fix.commands.concat(), "delete pvc docs");
+}
+
+#[test]
+fn the_pv_that_an_undone_reinstall_leaves_is_not_earlier_data() {
+    let dump = recorded_dump("pv-left-by-undone-reinstall");
+    for object in ["deploy/blog", "pv/pvc-addd7058-c230-4a63-ab18-0ea93b88ca69"] {
+        let answer = answer(&dump, object);
+        assert_eq!(answer.resolution, Resolution::Healthy, "{answer:#?}");
+        assert!(answer.fixes.is_empty(), "{answer:#?}");
+    }
+}
+
+#[test]
+fn a_missing_pvc_gets_the_pv_that_is_reserved_for_it() {
+    let dump = recorded_dump("missing-pvc-with-reserved-and-released-pv");
+    let fix = &answer(&dump, "deploy/docs").fixes[0];
+    assert_eq!(fix.steps[0].manual, Some(ManualStep::RaiseQuota));
+    assert_commands(fix, &["get pv pvc-22dadcdf"]);
+}
+
+#[test]
+fn a_pvc_that_has_outgrown_its_pv_is_recreated_with_the_size_of_that() {
+    let fixes = answer(&recorded_dump("reinstall-larger-than-pv"), "deploy/mail").fixes;
+    assert_contains(&fixes[0].commands[0], r#""storage":"2Gi""#);
+    assert_contains(&instructions(&fixes[0]), "Expand the PVC afterwards");
+    assert_contains(fixes[0].commands.last().unwrap(), "uncordon node-c");
+    assert!(fixes[0].strands.is_empty() && fixes[0].recovery_secs.is_some());
+}
+
+#[test]
+fn a_lost_label_goes_back_to_the_node_with_the_host_path() {
+    let answer = answer(
+        &recorded_dump("host-path-node-lost-its-label"),
+        "deploy/photos",
+    );
+    assert!(!answer.headline.contains("not a storage issue"));
+    assert_commands(
+        &answer.fixes[0],
+        &["ls -la /srv/photos", "label node NODE_NAME storage=hdd"],
+    );
+    assert!(answer.fixes.len() > 1);
+    for fix in &answer.fixes[1..] {
+        assert_contains(&warnings(fix).concat(), "hostPath /srv/photos");
+    }
+}
+
+#[test]
+fn a_spare_disk_is_not_the_data_of_a_first_install() {
+    let fixes = answer(
+        &recorded_dump("first-install-beside-spare-disk"),
+        "deploy/catalog",
+    )
+    .fixes;
+    assert_eq!(
+        fixes[0].description,
+        "Recreate PVC catalog with StorageClass disk."
+    );
+    assert!(fixes.iter().all(|it| it.strands.is_empty()));
+    assert!(!format!("{fixes:?}").contains("ssd-node-b"));
+}
+
+#[test]
+fn the_manifest_of_a_stateful_set_is_private_and_deleted_once_that_exists_again() {
+    const FILE: &str = "tsunagu.auth.statefulset.users.yaml";
+    let commands =
+        &answer(&recorded_dump("statefulset-with-password"), "sts/users").fixes[0].commands;
+    let uses = Vec::from_iter(commands.iter().filter(|it| it.contains(FILE)));
+    assert_contains(uses[0], "umask 077");
+    assert_eq!(
+        *uses[uses.len() - 1],
+        format!("kubectl create -f {FILE} -n auth && rm {FILE}")
+    );
+}
+
+#[test]
+fn a_login_token_in_an_unknown_error_is_hidden() {
+    let answer = answer(&recorded_dump("login-token-in-mount-error"), "deploy/files");
+    assert_contains(&answer.reasons[0].message, r#"&_sid=[REDACTED]": EOF"#);
+}
