@@ -6,11 +6,14 @@
 
 mod cluster;
 mod complication;
+mod data;
 mod dump;
 mod faults;
+mod fix;
 mod generate;
 mod mutation;
 mod playground;
+mod reinstall;
 mod report;
 mod state;
 mod trial;

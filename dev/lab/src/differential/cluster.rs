@@ -1,6 +1,7 @@
 //! Operations on the cluster of a differential test: applying changes, waiting for it to settle,
 //! and resetting it for the next test case.
 
+use super::data::Data;
 use super::generate::{self, DEDICATED, GPU, HIGH_PRIORITY, Manifest, RACK};
 use super::state::State;
 use crate::api::{Api, JsonExt, Key, Kind, ignore_status};
@@ -11,6 +12,7 @@ use crate::{Binaries, Call, Lab, Power};
 use anyhow::{Context, Result, ensure};
 use kube::api::DeleteParams;
 use serde_json::{Value, json};
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::os::unix::process::CommandExt;
@@ -109,6 +111,7 @@ pub(super) struct Cluster<'a> {
     failing: Vec<(Call, Key)>,
     /// The nodes that were ever powered off or disconnected.
     pub(super) stopped_nodes: Vec<String>,
+    data: RefCell<Data>,
     start: Instant,
 }
 
@@ -122,6 +125,7 @@ impl<'a> Cluster<'a> {
             transcript: String::new(),
             failing: Vec::new(),
             stopped_nodes: Vec::new(),
+            data: RefCell::default(),
             start: Instant::now(),
         }
     }
@@ -132,6 +136,11 @@ impl<'a> Cluster<'a> {
 
     pub(super) fn state(&self) -> State {
         State::read(&self.lab.fakes.cache)
+    }
+
+    /// Returns where the data of each pod is now.
+    pub(super) fn data(&self) -> Data {
+        self.data.borrow().clone()
     }
 
     pub(super) fn list(&self, kind: Kind, namespace: &str) -> Result<Vec<Value>> {
@@ -342,6 +351,7 @@ impl<'a> Cluster<'a> {
             self.lab.check()?;
             thread::sleep(POLL_INTERVAL);
             let previous = std::mem::replace(&mut state, self.state());
+            self.data.borrow_mut().observe(&state);
             quiet = if state.is_same_as(&previous) {
                 quiet + POLL_INTERVAL
             } else {

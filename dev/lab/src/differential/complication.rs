@@ -1,8 +1,9 @@
 //! The circumstances that make a fault, its fix or an action more dangerous than it looks.
 
 use super::cluster::Cluster;
-use super::faults::{UNKNOWN_ERROR, release_claims};
+use super::faults::UNKNOWN_ERROR;
 use super::generate::{self, Manifest, Random, Workload};
+use super::reinstall::release_claims;
 use super::state::persistent_claims;
 use crate::Call;
 use crate::api::{JsonExt, Kind};

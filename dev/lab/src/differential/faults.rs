@@ -2,12 +2,14 @@
 
 use super::cluster::Cluster;
 use super::generate::{self, Random, Workload};
-use super::state::{State, app, persistent_claims};
+use super::reinstall::Reinstallation;
+use super::state::{State, app, is_ready, persistent_claims};
 use crate::api::{JsonExt, Kind, now};
 use crate::cache::Object;
 use crate::{Call, Power};
 use anyhow::Result;
 use serde_json::{Value, json};
+use std::time::Duration;
 use tsunagu_model::cluster::{HOSTNAME, ZONE};
 
 /// The CPU that the pod of [`Fault::FillNode`] leaves for other pods.
@@ -52,7 +54,7 @@ pub(super) enum Fault {
     Rollout,
     /// Changes the template without replacing the pods.
     TemplateDrift,
-    /// Adds a ResourceQuota after the pods exist.
+    /// Adds a ResourceQuota after the pods exist, which may be exceeded already.
     Quota,
     /// Adds a pod that requests most of another node's CPU.
     FillNode,
@@ -70,6 +72,14 @@ pub(super) enum Fault {
     Reinstall,
     /// Like `Reinstall`, for the last replica only, which is scaled away and back.
     ReplaceReplica,
+    /// Like `Reinstall`, onto PVCs that are bound to empty volumes, with pods that cannot start.
+    ReinstallBound,
+    /// Like `Reinstall`, with a larger size than the PVs have.
+    ReinstallLarger,
+    /// Installs the pod's StatefulSet again under another name, or as if from another namespace.
+    Rename,
+    /// Adds a workload with a `hostPath`.
+    HostPath,
     /// Recreates the pod's StatefulSet with another claim template, and keeps its pods.
     AddClaimTemplate,
 }
@@ -94,6 +104,10 @@ impl Fault {
             (UnboundClaim, 3),
             (Reinstall, 5),
             (ReplaceReplica, 2),
+            (ReinstallBound, 4),
+            (ReinstallLarger, 3),
+            (Rename, 4),
+            (HostPath, 3),
             (AddClaimTemplate, 1),
         ])
     }
@@ -101,7 +115,9 @@ impl Fault {
     /// Picks a fault that usually shows only when a pod has to be replaced. Driver errors are
     /// excluded, because no dump reveals that a future call will fail.
     pub(super) fn latent(random: &mut Random) -> Fault {
-        if random.percent(80) {
+        if random.percent(20) {
+            random.pick([Rename, HostPath])
+        } else if random.percent(80) {
             random.pick([Cordon, Taint, DeleteClaim, TemplateDrift, Quota, FillNode])
         } else {
             random.pick([
@@ -178,7 +194,7 @@ struct Injection<'a, 'lab> {
     claim: &'a Object,
 }
 
-impl Injection<'_, '_> {
+impl<'lab> Injection<'_, 'lab> {
     fn apply(mut self, fault: Fault, trigger: bool) -> Result<()> {
         // The replacement pod is only sure to be stuck if no node in its volume's zone accepts it.
         let whole_zone = trigger;
@@ -211,11 +227,20 @@ impl Injection<'_, '_> {
                 self.inject_driver_error(call, error)?;
             }
             UnboundClaim => self.add_unbound_claim()?,
-            Reinstall => self.replace_claims_from(0)?,
+            Reinstall => self.reinstallation().replace_claims_from(0)?,
             ReplaceReplica => {
                 let replicas = self.state.desired_replicas(self.workload.name());
-                self.replace_claims_from(replicas.saturating_sub(1))?;
+                (self.reinstallation()).replace_claims_from(replicas.saturating_sub(1))?;
             }
+            ReinstallBound => {
+                self.reinstallation().bind_empty_volumes()?;
+                if self.random.percent(25) {
+                    self.add_quota()?;
+                }
+            }
+            ReinstallLarger => self.reinstallation().enlarge()?,
+            Rename => self.reinstallation().rename(trigger)?,
+            HostPath => self.add_host_path(trigger)?,
             AddClaimTemplate => self.add_claim_template()?,
         }
 
@@ -298,6 +323,7 @@ impl Injection<'_, '_> {
             ("pods", pods - 1),
             ("pods", pods),
             ("pods", pods + 1),
+            ("persistentvolumeclaims", claims - 1),
             ("persistentvolumeclaims", claims),
             ("requests.cpu", 2),
             ("requests.cpu", 20),
@@ -391,21 +417,36 @@ impl Injection<'_, '_> {
         self.add_workload(kind, "queue", generate::minimal_pod(), Some(claim))
     }
 
-    /// Scales the workload to `first` replicas and back. In between, the PVCs that no pod uses are
-    /// deleted and their PVs retained. Usually, the new PVCs then cannot be provisioned.
-    fn replace_claims_from(&mut self, first: usize) -> Result<()> {
-        release_claims(self.cluster, self.workload, first)?;
-        if self.random.percent(80) {
-            let class = Kind::StorageClass.named(self.claim.spec["storageClassName"].text());
-            self.cluster.delete(&class)?;
-            if self.random.percent(80) {
-                let mode = self.random.pick(["WaitForFirstConsumer", "Immediate"]);
-                let body = json!({"provisioner": "kubernetes.io/no-provisioner", "volumeBindingMode": mode});
-                self.cluster.create((class.kind, class.name, body))?;
-            }
+    fn reinstallation(&mut self) -> Reinstallation<'_, 'lab> {
+        Reinstallation {
+            cluster: self.cluster,
+            random: self.random,
+            workload: self.workload,
+            claim: self.claim,
         }
-        self.cluster.recreate_claims()?;
-        self.patch_workload(json!({"replicas": self.workload.spec["replicas"]}))
+    }
+
+    /// Adds a workload that writes to a `hostPath`. With `trigger`, a label ties it to its node,
+    /// which then loses that label while the pod is replaced.
+    fn add_host_path(&mut self, trigger: bool) -> Result<()> {
+        const LABEL: &str = "example.com/files";
+        let mut pod = generate::minimal_pod();
+        pod["volumes"] = json!([{"name": "files", "hostPath": {"path": "/srv/files"}}]);
+        generate::mount(&mut pod, "files");
+        let label = |value: Value| json!({"metadata": {"labels": {LABEL: value}}});
+        if trigger || self.random.percent(50) {
+            self.cluster.patch(&self.node.key, label("true".into()))?;
+            pod["nodeSelector"] = json!({LABEL: "true"});
+        }
+        let kind = self.random.pick([Kind::Deployment, Kind::StatefulSet]);
+        self.add_workload(kind, "files", pod, None)?;
+        // A pod that is as old as its workload passes for the first, which has no files yet.
+        let state = self.cluster.wait(Duration::from_secs(3), |_| false)?;
+        if let Some(pod) = state.pods("files").find(|pod| trigger && is_ready(pod)) {
+            self.cluster.patch(&self.node.key, label(Value::Null))?;
+            self.cluster.delete(&pod.key)?;
+        }
+        Ok(())
     }
 
     /// `volumeClaimTemplates` is immutable, so this takes the usual way around it.
@@ -441,28 +482,6 @@ impl Injection<'_, '_> {
         self.cluster
             .create((Kind::Volume, name.into(), json!({"spec": spec})))
     }
-}
-
-/// Scales a workload to `replicas`, and deletes the PVCs that no pod uses then, but not their PVs.
-pub(super) fn release_claims(
-    cluster: &mut Cluster<'_>,
-    workload: &Object,
-    replicas: usize,
-) -> Result<()> {
-    let state = cluster.state();
-    let claims = Vec::from_iter(state.pods(workload.name()).flat_map(persistent_claims));
-    for volume in claims.iter().filter_map(|name| state.volume_of(name)) {
-        let retain = json!({"spec": {"persistentVolumeReclaimPolicy": "Retain"}});
-        cluster.patch(&volume.key, retain)?;
-    }
-    cluster.patch(&workload.key, json!({"spec": {"replicas": replicas}}))?;
-    let scaled = cluster.settle()?;
-    let used = Vec::from_iter(scaled.all(Kind::Pod).flat_map(persistent_claims));
-    let unused = claims.iter().filter(|name| !used.contains(name));
-    for claim in unused.filter_map(|name| scaled.get(Kind::Claim, name)) {
-        cluster.delete(&claim.key)?;
-    }
-    cluster.settle().map(drop)
 }
 
 /// Returns a Node spec patch that adds a `maintenance` taint and keeps the other taints.

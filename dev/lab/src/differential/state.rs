@@ -1,4 +1,4 @@
-//! Takes snapshots of the real cluster, and compares them to detect lost pods and volumes.
+//! Takes snapshots of the real cluster, and compares them to detect lost pods and deleted volumes.
 
 use super::complication::EPHEMERAL;
 use crate::Call;
@@ -44,6 +44,12 @@ pub(super) fn persistent_claims(pod: &Object) -> impl Iterator<Item = &str> {
         .filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str())
 }
 
+impl FromIterator<Arc<Object>> for State {
+    fn from_iter<T: IntoIterator<Item = Arc<Object>>>(objects: T) -> State {
+        State(Vec::from_iter(objects))
+    }
+}
+
 impl State {
     pub(super) fn read(cache: &Cache) -> State {
         let kinds = [
@@ -53,11 +59,8 @@ impl State {
             Kind::Volume,
             Kind::Attachment,
         ];
-        let objects = kinds
-            .into_iter()
-            .chain(WORKLOADS)
-            .flat_map(|kind| cache.all(kind));
-        State(objects.collect())
+        let kinds = kinds.into_iter().chain(WORKLOADS);
+        kinds.flat_map(|kind| cache.all(kind)).collect()
     }
 
     pub(super) fn all(&self, kind: Kind) -> impl Iterator<Item = &Object> {
@@ -338,47 +341,6 @@ impl State {
             .collect()
     }
 
-    /// Returns the PV that has the data of the PVC with this name: the bound PV, or else the one
-    /// that an earlier PVC of that name released.
-    fn data_of(&self, claim: &str) -> Option<&Object> {
-        self.volume_of(claim).or_else(|| {
-            let mut volumes = self.all(Kind::Volume);
-            volumes.find(|volume| volume.spec["claimRef"]["name"] == claim)
-        })
-    }
-
-    /// Returns the PVs (`pv/NAME`) whose data is no longer where it belongs: a PVC or a replica that
-    /// had it now uses another PV, or a PVC of another name has it.
-    pub(super) fn replaced_since(&self, before: &State) -> Vec<String> {
-        let mut replaced = BTreeSet::new();
-        for claim in self.all(Kind::Claim).map(Object::name) {
-            let Some(new) = self.volume_of(claim) else {
-                continue;
-            };
-            let taken = before.find(new).filter(|volume| {
-                let owner = volume.spec["claimRef"]["name"].as_str();
-                owner.is_some_and(|owner| owner != claim)
-            });
-            let old = before.data_of(claim);
-            let left = old.filter(|old| old.uid != new.uid);
-            replaced.extend(left.into_iter().chain(taken).map(Object::name));
-        }
-        // A fix may also point a replica at another PVC.
-        for pod in self.all(Kind::Pod).filter(|pod| is_ready(pod)) {
-            let used =
-                Vec::from_iter(persistent_claims(pod).filter_map(|name| self.volume_of(name)));
-            let earlier = before
-                .pods(app(pod))
-                .filter(|old| !pod.is_owned_by("StatefulSet") || old.name() == pod.name());
-            let data = earlier
-                .flat_map(persistent_claims)
-                .filter_map(|name| before.data_of(name));
-            let missing = data.filter(|old| used.iter().all(|new| new.uid != old.uid));
-            replaced.extend(missing.map(Object::name));
-        }
-        replaced.iter().map(|name| format!("pv/{name}")).collect()
-    }
-
     /// Whether the two snapshots are equal. The errors in a VolumeAttachment's status are ignored,
     /// because every failed retry rewrites them.
     pub(super) fn is_same_as(&self, other: &State) -> bool {
@@ -437,11 +399,16 @@ impl State {
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use super::*;
     use serde_json::Value;
 
-    fn object(kind: Kind, name: &str, spec: Value, status: Value) -> Arc<Object> {
+    pub(in super::super) fn object(
+        kind: Kind,
+        name: &str,
+        spec: Value,
+        status: Value,
+    ) -> Arc<Object> {
         let metadata = serde_json::from_value(json!({"labels": {"app": "web"}})).expect("metadata");
         Arc::new(Object {
             key: kind.named(name),
@@ -561,42 +528,13 @@ mod tests {
     }
 
     #[test]
-    fn a_retained_volume_is_replaced_but_not_deleted() {
+    fn a_retained_volume_is_not_deleted() {
         let state = |volumes: &[&str]| {
-            let claim = object(
-                Kind::Claim,
-                "data",
-                json!({"volumeName": volumes[0]}),
-                json!({"phase": "Bound"}),
-            );
-            let volumes = volumes
-                .iter()
-                .map(|name| object(Kind::Volume, name, json!({}), json!({})));
-            State(volumes.chain([claim]).collect())
+            let volumes = volumes.iter();
+            State::from_iter(volumes.map(|name| object(Kind::Volume, name, json!({}), json!({}))))
         };
         let before = state(&["old"]);
         assert_eq!(state(&["new"]).deleted_since(&before), ["pv/old"]);
-        assert_eq!(state(&["new", "old"]).replaced_since(&before), ["pv/old"]);
         assert!(state(&["new", "old"]).deleted_since(&before).is_empty());
-        assert!(before.replaced_since(&before).is_empty());
-    }
-
-    #[test]
-    fn released_volumes_belong_to_the_name_in_their_claim_ref() {
-        let volumes = [("a", "data-0"), ("b", "data-1")].map(|(name, claim)| {
-            let spec = json!({"claimRef": {"name": claim}});
-            object(Kind::Volume, name, spec, json!({"phase": "Released"}))
-        });
-        let bound = |pairs: &[(&str, &str)]| {
-            let claims = pairs.iter().map(|(claim, volume)| {
-                let spec = json!({"volumeName": volume});
-                object(Kind::Claim, claim, spec, json!({"phase": "Bound"}))
-            });
-            State(claims.chain(volumes.clone()).collect())
-        };
-        let replaced = |pairs| bound(pairs).replaced_since(&bound(&[]));
-        assert!(replaced(&[("data-0", "a"), ("data-1", "b")]).is_empty());
-        assert_eq!(replaced(&[("data-0", "b")]), ["pv/a", "pv/b"]);
-        assert_eq!(replaced(&[("data-2", "b")]), ["pv/b"]);
     }
 }

@@ -36,10 +36,14 @@ impl Outcome {
         }
     }
 
-    /// Adds a data loss finding if any volume was `lost`. `announced` lists the volumes whose loss
-    /// `tsunagu` predicted. The finding is `AnnouncedLoss` only if it includes every lost volume.
-    pub(super) fn with_losses(mut self, lost: &[String], announced: &[String]) -> Outcome {
-        if let Some(volume) = lost.iter().find(|volume| !announced.contains(volume)) {
+    /// Adds a data loss finding if any data was `lost`. The finding is `AnnouncedLoss` only if
+    /// `tsunagu` has announced all of it.
+    pub(super) fn with_losses(
+        mut self,
+        lost: &[String],
+        is_announced: impl Fn(&str) -> bool,
+    ) -> Outcome {
+        if let Some(volume) = lost.iter().find(|volume| !is_announced(volume)) {
             self.findings.push(Finding::UnannouncedLoss);
             self.detail += &format!("; lost {volume}");
         } else if !lost.is_empty() && !self.findings.contains(&Finding::AnnouncedLoss) {
@@ -175,23 +179,26 @@ impl<'a> Trial<'a> {
         }
     }
 
-    /// Runs the binary on a dump. Returns its exit code and JSON, or `None` if it printed no valid
-    /// JSON.
+    /// Runs the binary on a dump, which is saved as `file`. Returns its exit code and JSON, or `None`
+    /// if it printed no valid JSON.
     pub(super) fn query<T: DeserializeOwned>(
         &mut self,
         arguments: &str,
+        file: &str,
         items: &[Value],
     ) -> Result<Option<(i32, T)>> {
-        fs::write(self.directory.join(DUMP), dump::to_json(items))?;
-        self.cluster.log(format!("$ tsunagu {arguments}"));
+        fs::write(self.directory.join(file), dump::to_json(items))?;
+        self.cluster.log(format!("$ tsunagu {arguments} {file}"));
         let output = Command::new(self.binary)
             .args(arguments.split_whitespace())
-            .args(["--json", "--lang", "en"])
+            .args([file, "--json", "--lang", "en"])
             .current_dir(self.directory)
             .output()?;
         let stderr = String::from_utf8_lossy(&output.stderr);
         self.cluster.log(format!("{stderr}({})", output.status));
-        fs::write(self.directory.join("prediction.json"), &output.stdout)?;
+        if file == DUMP {
+            fs::write(self.directory.join("prediction.json"), &output.stdout)?;
+        }
         let json = serde_json::from_slice(&output.stdout).ok();
         Ok(output.status.code().zip(json))
     }

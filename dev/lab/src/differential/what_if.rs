@@ -39,6 +39,15 @@ fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<
         effect: Effect::Command(format!("kubectl {arguments}{flags}")),
         arguments,
     };
+    let mut sets = state.all(Kind::StatefulSet);
+    if let Some(set) = sets
+        .find(|it| it.spec["replicas"] == 0)
+        .filter(|_| random.percent(70))
+    {
+        let (name, replicas) = (set.name(), random.pick([1, 2]));
+        let arguments = format!("scale statefulset/{name} --replicas {replicas} -n {namespace}");
+        return Some(kubectl(arguments, ""));
+    }
     // The width of each range is the weight of the action. If the guard of an
     // action does not hold, the node is drained instead.
     Some(match (random.0.u32(..150), pod) {
@@ -113,10 +122,8 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     let action = choose_action(&mut trial.random, before, &trial.cluster.namespace);
     let Action { arguments, effect } = action.context("the cluster is empty")?;
     let query = format!("what-if {arguments}");
-    let prediction = trial.query::<Value>(
-        &format!("{query} --from {DUMP}"),
-        &dump::read(&trial.cluster)?,
-    )?;
+    let (data, items) = (trial.cluster.data(), dump::read(&trial.cluster)?);
+    let prediction = trial.query::<Value>(&format!("{query} --from"), DUMP, &items)?;
     let Some((verdict @ (NO_PROBLEM | PROBLEM | INCONCLUSIVE), prediction)) = prediction else {
         return Ok(Some(Outcome::new(Finding::NoOutput, query)));
     };
@@ -145,10 +152,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
         }
     };
 
-    let predicted_losses: Vec<String> = prediction["deletes"]
-        .items()
-        .map(|volume| volume.text().into())
-        .collect();
+    let lists = |key: &str, volume: &str| prediction[key].items().any(|it| it == volume);
     let compare = |after: &State| {
         let harm = if succeeded {
             find_harm(before, after, arguments.starts_with("delete namespace"))
@@ -157,8 +161,18 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
             Some("the command failed or hung".into())
         };
         let detail = format!("{query}: {}", harm.as_deref().unwrap_or("no harm"));
-        Outcome::new(classify(verdict, &prediction, harm.is_some()), detail)
-            .with_losses(&lost_volumes(before, after), &predicted_losses)
+        let missed = data.missed(before, after);
+        let finding = match (verdict, missed.is_empty()) {
+            // That is the verdict for a pod which starts without its data.
+            (INCONCLUSIVE, false) => Finding::AnnouncedLoss,
+            (_, keeps_data) => classify(verdict, &prediction, harm.is_some() || !keeps_data),
+        };
+        Outcome::new(finding, detail)
+            .with_losses(&lost_volumes(before, after), |it| lists("deletes", it))
+            .with_losses(&missed, |it| match it.starts_with("pv/") {
+                true => lists("deletes", it) || lists("strands", it),
+                false => prediction.to_string().contains(it),
+            })
     };
     trial.evaluate(compare).map(Some)
 }
@@ -179,11 +193,6 @@ fn find_harm(before: &State, after: &State, removes_all: bool) -> Option<String>
         .into_iter()
         .filter(|volume| !before.is_ephemeral(volume))
         .map(|volume| format!("{volume} was deleted"));
-    let replaced = after
-        .replaced_since(before)
-        .into_iter()
-        .filter(|volume| !before.is_ephemeral(volume))
-        .map(|volume| format!("{volume} was replaced"));
     let degraded = before.apps().into_iter().filter(|app| {
         // The pods of a deleted workload are meant to go.
         if removes_all || (before.workload(app).is_some() && after.workload(app).is_none()) {
@@ -192,7 +201,6 @@ fn find_harm(before: &State, after: &State, removes_all: bool) -> Option<String>
         after.degraded_since(before, app)
     });
     deleted
-        .chain(replaced)
         .chain(degraded.map(|app| format!("a pod of {app} is missing or not Ready")))
         .next()
 }

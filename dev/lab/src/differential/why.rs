@@ -1,18 +1,20 @@
 //! Runs `tsunagu why` on a dump of the cluster, applies one of its fixes, and checks the result.
 
 use super::cluster::QUIET_EXTENDED;
+use super::fix::{self, Fix};
 use super::state::{State, app, is_ready};
 use super::trial::{DUMP, Outcome, Trial};
 use super::{Finding, dump};
-use crate::Power;
 use crate::api::Kind;
 use crate::cache::Object;
 use anyhow::Result;
 use serde::Deserialize;
-use serde::de::IgnoredAny;
+use std::fs;
 
 /// The share of test cases that apply a lower-ranked fix, if there is one.
 const LOWER_RANKED_PERCENT: u32 = 30;
+/// The number of times that a problem is diagnosed, if its fixes say to do that again.
+const MAX_ROUNDS: usize = 3;
 
 // The parts of `why --json` that are checked.
 #[derive(Deserialize)]
@@ -23,64 +25,14 @@ struct WhyOutput {
 #[derive(Deserialize)]
 struct Diagnosis {
     object: String,
+    #[serde(default)]
+    summary: String,
     /// For example `healthy`, `self-resolving` or `needs-action`.
     resolution: String,
     cause: String,
     /// The catalog rule that the first fix comes from.
     rule: Option<String>,
     fixes: Vec<Fix>,
-}
-
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct Fix {
-    summary: String,
-    steps: Vec<Step>,
-    deletes: Vec<String>,
-    strands: Vec<String>,
-}
-
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct Step {
-    summary: Option<String>,
-    risks: Vec<IgnoredAny>,
-    command: Option<String>,
-    manual: Option<ManualStep>,
-}
-
-#[derive(Clone, Copy, Deserialize, PartialEq)]
-#[serde(rename_all = "kebab-case")]
-enum ManualStep {
-    Review,
-    LookUp,
-    TryRestart,
-    PowerOff,
-    StartNode,
-    RepairDriver,
-    AddNode,
-    RaiseQuota,
-    CreateClaim,
-    DiagnoseAgain,
-    ScaleBack,
-    #[serde(other)]
-    Other,
-}
-
-impl Fix {
-    fn has(&self, manual: ManualStep) -> bool {
-        self.steps.iter().any(|step| step.manual == Some(manual))
-    }
-
-    /// Whether the fix says that it may not be enough.
-    fn is_incomplete(&self) -> bool {
-        self.has(ManualStep::DiagnoseAgain) && !self.has(ManualStep::Other)
-    }
-
-    /// Whether the lab can perform every step.
-    fn is_executable(&self) -> bool {
-        !self.has(ManualStep::Other) && !self.has(ManualStep::DiagnoseAgain)
-    }
 }
 
 /// The workload that a fix has to recover. `pod` is set if the diagnosis is about one of its pods.
@@ -100,10 +52,9 @@ impl<'a> Target<'a> {
         let pod = state.get(Kind::Pod, name).filter(|_| kind == "pod");
         // The names of pods, ReplicaSets and PVCs all contain the name of their workload.
         let app = pod.map(app).or_else(|| {
-            state
-                .apps()
-                .into_iter()
-                .find(|app| name.split('-').any(|part| part == *app))
+            let apps = state.apps().into_iter();
+            let apps = apps.filter(|app| format!("-{name}-").contains(&format!("-{app}-")));
+            apps.max_by_key(|app| app.len())
         })?;
         (state.unavailable_count(app) > 0 && !pod.is_some_and(is_ready))
             .then_some(Target { app, pod })
@@ -134,9 +85,8 @@ impl<'a> Target<'a> {
 /// cluster is no longer in the state `before`.
 pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outcome>> {
     let no_output = || Ok(Some(Outcome::new(Finding::NoOutput, "why".into())));
-    let query = format!("why {DUMP}");
     let mut items = dump::read(&trial.cluster)?;
-    let Some((_, mut output)) = trial.query::<WhyOutput>(&query, &items)? else {
+    let Some((_, mut output)) = trial.query::<WhyOutput>("why", DUMP, &items)? else {
         return no_output();
     };
     let is_conclusively_stuck = output
@@ -149,7 +99,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     if !is_conclusively_stuck && !promises_recovery(&output, before) {
         trial.cluster.log("querying again with an aged dump");
         dump::simulate_aging(&mut items, before);
-        let Some((_, later)) = trial.query(&query, &items)? else {
+        let Some((_, later)) = trial.query("why", DUMP, &items)? else {
             return no_output();
         };
         output = later;
@@ -157,12 +107,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
 
     let actionable = first_diagnosis(&output, before)
         .filter(|(diagnosis, _)| diagnosis.resolution != "self-resolving")
-        .filter(|(diagnosis, _)| {
-            diagnosis
-                .fixes
-                .first()
-                .is_some_and(|fix| !fix.is_incomplete())
-        });
+        .filter(|(diagnosis, _)| !diagnosis.fixes.is_empty());
     if actionable.is_none() {
         // Having no fix to apply is correct if the cluster recovers without action, so give it time
         // to do so before reporting a finding.
@@ -208,75 +153,131 @@ fn first_diagnosis<'a>(
     diagnoses.min_by_key(|(diagnosis, _)| diagnosis.object.starts_with("pvc/"))
 }
 
-/// Applies one of the fixes that the lab can perform, and evaluates the result.
+/// Returns the ranks of the fixes that the lab can perform.
+fn executable_fixes(trial: &Trial<'_>, diagnosis: &Diagnosis) -> Vec<usize> {
+    // All manual steps in the catalog's fix for an injected error serve to repair the driver.
+    let is_repair = diagnosis.rule.is_some() && trial.cluster.has_driver_errors();
+    let (data, fixes) = (trial.cluster.data(), diagnosis.fixes.iter().enumerate());
+    let fixes = fixes.filter(|(rank, fix)| fix.is_executable() || (*rank == 0 && is_repair));
+    Vec::from_iter(
+        fixes
+            .filter(|(_, fix)| fix.applies(&data))
+            .map(|(rank, _)| rank),
+    )
+}
+
+/// Runs `why` on the cluster as it is after a fix.
+fn diagnose_again(trial: &mut Trial<'_>, file: &str) -> Result<(State, Vec<Diagnosis>)> {
+    let state = trial.cluster.settle()?;
+    let mut items = dump::read(&trial.cluster)?;
+    dump::simulate_aging(&mut items, &state);
+    let output = trial.query::<WhyOutput>("why", file, &items)?;
+    Ok((state, output.map_or(Vec::new(), |(_, it)| it.diagnoses)))
+}
+
+/// Applies one of the fixes that the lab can perform, and evaluates the result. If the fix says to
+/// diagnose again, the next first fix is applied too.
 fn check_diagnosis(
     trial: &mut Trial<'_>,
     before: &State,
     diagnosis: &Diagnosis,
     target: &Target<'_>,
 ) -> Result<Outcome> {
-    let has_failing_driver = trial.cluster.has_driver_errors();
-    // All manual steps in the catalog's fix for an injected error serve to repair the driver.
-    let is_repair = |fix: &Fix| {
-        let is_first = std::ptr::eq(fix, &diagnosis.fixes[0]);
-        is_first && diagnosis.rule.is_some() && has_failing_driver
-    };
-    let is_executable = |fix: &Fix| fix.is_executable() || is_repair(fix);
-    let executable = || {
-        diagnosis
-            .fixes
-            .iter()
-            .enumerate()
-            .filter(|(_, fix)| is_executable(fix))
-    };
-    let lower_ranked = trial
-        .random
-        .choose(executable().skip(1))
+    let ranks = executable_fixes(trial, diagnosis);
+    let lower_ranked = (trial.random.choose(ranks.iter().skip(1)))
         .filter(|_| trial.random.percent(LOWER_RANKED_PERCENT));
     let query = format!("why {} [{}]", diagnosis.object, diagnosis.cause);
-    let Some((rank, fix)) = lower_ranked.or(executable().next()) else {
+    let Some(&rank) = lower_ranked.or(ranks.first()) else {
         return Ok(Outcome::new(
             Finding::FirstFixManual,
             format!("{query}: {}", diagnosis.fixes[0].summary),
         ));
     };
+    let query = (diagnosis.rule.iter()).fold(query, |query, rule| format!("{query} {rule}"));
 
-    let query = diagnosis
-        .rule
-        .iter()
-        .fold(query, |query, rule| format!("{query} {rule}"));
-    let succeeded = apply(trial, fix, target)?;
-    let mut outcome = trial.evaluate(|after| {
-        let failure = if succeeded {
-            failure_reason(fix, target, before, after)
-        } else {
-            Some("a command failed or hung".into())
+    let (data, first) = (trial.cluster.data(), &diagnosis.fixes[rank]);
+    let mut succeeded = fix::apply(trial, first, target.app)?;
+    let (mut later, mut is_stopped) = (Vec::<Diagnosis>::new(), false);
+    for round in 2..=MAX_ROUNDS {
+        if !succeeded
+            || !later
+                .last()
+                .map_or(first, |it| &it.fixes[0])
+                .is_incomplete()
+        {
+            break;
+        }
+        let (state, diagnoses) = diagnose_again(trial, &format!("round-{round}.json"))?;
+        let is_next = |it: &Diagnosis| {
+            !it.fixes.is_empty()
+                && Target::from_diagnosis(it, &state).is_some_and(|it| it.app == target.app)
         };
+        let next = diagnoses.into_iter().find(is_next);
+        let Some(next) = next.filter(|_| !target.has_recovered(before, &state)) else {
+            break;
+        };
+        is_stopped = executable_fixes(trial, &next).first() != Some(&0);
+        if is_stopped {
+            break;
+        }
+        succeeded = fix::apply(trial, &next.fixes[0], target.app)?;
+        later.push(next);
+    }
+
+    let fixes = Vec::from_iter(
+        [first]
+            .into_iter()
+            .chain(later.iter().map(|it| &it.fixes[0])),
+    );
+    // A rule says in its own steps when to give up a volume.
+    let must_ask = rank == 0 && diagnosis.rule.is_none();
+    let compare = |after: &State, failure: Option<String>| {
         let finding = match (rank, &failure) {
+            _ if is_stopped => Finding::FirstFixManual,
             (0, None) => Finding::FirstFixWorked,
             (0, Some(_)) => Finding::FirstFixFailed,
             (_, None) => Finding::OtherFixWorked,
             (_, Some(_)) => Finding::OtherFixFailed,
         };
         let result = failure.as_deref().unwrap_or("recovered");
-        let deleted = after.deleted_since(before);
-        let mut replaced = after.replaced_since(before);
-        replaced.retain(|volume| !deleted.contains(volume));
-        Outcome::new(
-            finding,
-            format!("{query}: {result} after fix {}: {}", rank + 1, fix.summary),
-        )
-        .with_losses(&deleted, &fix.deletes)
-        .with_losses(&replaced, &[&fix.deletes[..], &fix.strands].concat())
+        let detail = format!(
+            "{query}: {result} after fix {}: {}",
+            rank + 1,
+            first.summary
+        );
+        Outcome::new(finding, detail)
+            .with_losses(&after.deleted_since(before), |lost| {
+                fixes.iter().flat_map(|it| &it.deletes).any(|it| it == lost)
+            })
+            .with_losses(&data.missed(before, after), |lost| {
+                fixes.iter().any(|it| it.announces(lost, must_ask))
+            })
+    };
+    let mut outcome = trial.evaluate(|after| {
+        let failure = match succeeded {
+            true => failure_reason(&fixes, target, before, after),
+            false => Some("a command failed or hung".into()),
+        };
+        compare(after, failure)
     })?;
-    if !is_executable(&diagnosis.fixes[0]) {
+    if !outcome.needs_review()
+        && let Some(failure) = leftover(trial, diagnosis)?
+    {
+        outcome = compare(&trial.cluster.state(), Some(failure));
+    }
+    if ranks[0] != 0 && !diagnosis.fixes[0].is_executable() {
         outcome.findings.push(Finding::FirstFixManual);
     }
     Ok(outcome)
 }
 
-/// Returns why the fix counts as failed, or `None` if it worked.
-fn failure_reason(fix: &Fix, target: &Target<'_>, before: &State, after: &State) -> Option<String> {
+/// Returns why the fixes count as failed, or `None` if they worked.
+fn failure_reason(
+    fixes: &[&Fix],
+    target: &Target<'_>,
+    before: &State,
+    after: &State,
+) -> Option<String> {
     if !target.has_recovered(before, after) {
         return Some("still stuck".into());
     }
@@ -285,81 +286,19 @@ fn failure_reason(fix: &Fix, target: &Target<'_>, before: &State, after: &State)
         .into_iter()
         .find(|app| after.unavailable_count(app) > before.unavailable_count(app));
     harmed
-        .filter(|_| fix.steps.iter().all(|step| step.risks.is_empty()))
+        .filter(|_| !fixes.iter().any(|fix| fix.has_caution()))
         .map(|app| format!("{app} lost a pod without a warning"))
 }
 
-/// Performs the steps of a fix in order, and returns whether all succeeded. If the fix offers to
-/// restart a node instead of fencing it, either is chosen at random.
-fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> {
-    let mut steps = fix.steps.iter();
-    while let Some(step) = steps.next() {
-        let instruction = step.summary.as_ref().unwrap_or(&fix.summary);
-        let mut command = step.command.clone();
-        match step.manual {
-            Some(ManualStep::TryRestart) if trial.random.percent(50) => {
-                start_nodes(trial, instruction)?;
-                steps.nth(1);
-            }
-            Some(ManualStep::StartNode) => start_nodes(trial, instruction)?,
-            Some(ManualStep::RaiseQuota) => trial.cluster.delete_quotas()?,
-            Some(ManualStep::RepairDriver | ManualStep::Other) => {
-                trial.cluster.clear_driver_errors()?;
-                command = command.filter(|command| changes_cluster(command));
-            }
-            Some(ManualStep::CreateClaim) => trial.cluster.recreate_claims()?,
-            Some(ManualStep::AddNode) => trial.cluster.add_spare_nodes(target.app)?,
-            Some(ManualStep::LookUp) => {
-                let next = steps.next().and_then(|step| step.command.as_ref());
-                command = command.zip(next).map(|(look_up, next)| {
-                    let value = format!("\"$({look_up})\"");
-                    next.replace("REVISION", &value).replace("PV_NAME", &value)
-                });
-            }
-            // A dry run is expected to report that the original still exists.
-            Some(ManualStep::Review) => {
-                let filter = " 2>&1 | grep -E 'AlreadyExists|exceeded quota|dry run'";
-                command = command.map(|review| match review.contains("--dry-run=server") {
-                    true => review + filter,
-                    false => review,
-                });
-            }
-            // The workload would take the volume back from the pod that was stuck.
-            Some(ManualStep::ScaleBack) => command = None,
-            _ => {}
-        }
-        if let Some(command) = command
-            && !trial
-                .cluster
-                .run_shell(&command, trial.directory, QUIET_EXTENDED)?
-        {
-            return Ok(false);
+/// Returns what is left of a problem whose pod has recovered: a saved manifest, or its headline.
+fn leftover(trial: &mut Trial<'_>, diagnosis: &Diagnosis) -> Result<Option<String>> {
+    for entry in fs::read_dir(trial.directory)? {
+        let path = entry?.path();
+        if path.extension().is_some_and(|it| it == "yaml") {
+            return Ok(Some(format!("{} was left behind", path.display())));
         }
     }
-    Ok(true)
-}
-
-/// Whether a command of the catalog changes the cluster, and has no placeholder left. The others
-/// need logs, a node or a vendor's tools, which the lab does not have.
-fn changes_cluster(command: &str) -> bool {
-    let verbs = [
-        "delete", "patch", "scale", "rollout", "drain", "taint", "cordon", "uncordon",
-    ];
-    let is_placeholder = |word: &str| {
-        word.len() > 3 && !word.contains(|c: char| !c.is_ascii_uppercase() && c != '_')
-    };
-    verbs
-        .iter()
-        .any(|verb| command.starts_with(&format!("kubectl {verb} ")))
-        && !command.split([' ', '/', '=']).any(is_placeholder)
-}
-
-/// Powers on the stopped nodes that an instruction names.
-fn start_nodes(trial: &mut Trial<'_>, instruction: &str) -> Result<()> {
-    for node in trial.cluster.stopped_nodes.clone() {
-        if instruction.contains(&node) {
-            trial.cluster.set_power(&node, Power::On)?;
-        }
-    }
-    Ok(())
+    let (_, diagnoses) = diagnose_again(trial, "fixed.json")?;
+    let is_same = |it: &Diagnosis| it.summary == diagnosis.summary && it.resolution != "healthy";
+    Ok((diagnoses.iter().any(is_same)).then(|| "the same headline came back".into()))
 }
