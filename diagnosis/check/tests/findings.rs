@@ -487,6 +487,23 @@ fn an_upgrade_that_looks_for_the_data_in_another_directory_abandons_it() {
     }
 }
 
+#[test]
+fn an_inline_share_is_known_by_its_address() {
+    let release = |volume: &str, path: &str| {
+        let mut web = recreate_deployment("web", "data");
+        let share = json!({"name": volume, "nfs": {"server": "nas", "path": path}});
+        let volumes = &mut web["spec"]["template"]["spec"]["volumes"];
+        volumes.as_array_mut().unwrap().push(share);
+        let mounts = container(&mut web)["volumeMounts"].as_array_mut().unwrap();
+        mounts.push(json!({"name": volume, "mountPath": "/files"}));
+        [claim("data"), web]
+    };
+    let rules =
+        |volume, path| (Input::of(&release(volume, path)).upgrading(&release("a", "/a"))).rules();
+    assert_eq!(rules("a", "/b"), [CheckRule::PvcAbandoned]);
+    assert_eq!(rules("b", "/a"), []);
+}
+
 fn stateful_set(replicas: Option<u32>) -> Value {
     let mut set = deployment("db", "").with("/kind", "StatefulSet");
     set["spec"]["template"]["spec"]["volumes"] = Value::Null;

@@ -28,9 +28,8 @@ pub mod text;
 
 pub use reference::{ObjectRef, VolumeRef};
 pub use snapshot::{
-    AffinityScope, EarlierData, Index, Slice, affinity, claim, class, is_accessible,
-    is_same_replica, is_same_topology, is_zone_key, mismatches, name, name_ordinal, namespace,
-    node, ordinal, pod_id, policy, replica_claims, reserved_mismatches, snapshot, volume,
-    workload_key,
+    AffinityScope, EarlierData, Index, Likeness, Slice, affinity, claim, class, is_accessible,
+    is_same_topology, is_zone_key, likeness, mismatches, name, name_ordinal, namespace, node,
+    ordinal, pod_id, policy, replica_claims, reserved_mismatches, snapshot, volume, workload_key,
 };
 pub use tsunagu_manifests::request;

@@ -4,6 +4,7 @@
 //! objects that those pods depend on, called a [`Slice`], are simulated. The other pods count only
 //! as load on the nodes.
 
+mod claim_names;
 mod controllers;
 mod earlier_data;
 mod failures;
@@ -15,7 +16,8 @@ mod replacement;
 mod static_volumes;
 mod workloads;
 
-pub use earlier_data::{EarlierData, is_same_replica};
+pub use claim_names::{Likeness, likeness};
+pub use earlier_data::EarlierData;
 pub(crate) use failures::DriverCall;
 pub use index::{Index, Slice};
 pub use objects::{

@@ -1,6 +1,6 @@
 //! Where data is, and the comparison of that with what a pod gets.
 
-use std::path::{Path, PathBuf};
+use std::path::{Component, Path, PathBuf};
 use tsunagu_parser::observed::{Mount, MountSource, Pod};
 
 /// A directory on a PV or on a node.
@@ -20,8 +20,8 @@ enum Storage {
     Claim(String),
     /// Whichever node the pod runs on.
     OwnNode,
-    /// A volume of this kind and name that the pod defines itself.
-    Inline(String, String),
+    /// A volume that the pod defines itself.
+    Inline(String),
 }
 
 /// Where the data of a mount is, or what the mount gets.
@@ -93,7 +93,7 @@ pub struct NamedSpec<'a> {
     pub name: &'a str,
 }
 
-/// A writable mount whose data the next version of a pod does not find at the same path.
+/// A mount whose data the next version of a pod does not find at the same path.
 #[derive(Clone, Debug)]
 pub struct Relocation<'a> {
     /// The mount of the old pod.
@@ -120,12 +120,15 @@ impl NamedSpec<'_> {
         let (storage, root) = match &mount.source {
             MountSource::Scratch => return None,
             MountSource::HostPath(path) => (Storage::OwnNode, path.as_str()),
-            MountSource::Remote(kind) | MountSource::Other(kind) => {
-                (Storage::Inline(kind.clone(), mount.volume.clone()), "")
-            }
+            MountSource::Remote { storage, path } => (Storage::Inline(storage.clone()), &**path),
+            MountSource::Other(kind) => (Storage::Inline(kind.clone()), ""),
             _ => (Storage::Claim(self.claim_of(mount)?), ""),
         };
-        let path = Path::new(root).join(mount.sub_path.trim_start_matches("./"));
+        let path = Path::new(root).join(&mount.sub_path);
+        let path = path
+            .components()
+            .filter(|it| *it != Component::CurDir)
+            .collect();
         Some(Location { storage, path })
     }
 }
@@ -133,8 +136,12 @@ impl NamedSpec<'_> {
 /// Compares the mounts of two versions of a pod, given the same PVs and the same node.
 #[must_use]
 pub fn relocations<'a>(old: NamedSpec<'a>, new: NamedSpec<'a>) -> Vec<Relocation<'a>> {
+    let is_old = |name: &str| old.spec.mounts.iter().any(|it| it.container == name);
+    let has_new_container = new.spec.mounts.iter().any(|it| !is_old(&it.container));
     let relocate = |mount: &'a Mount| {
-        let data = old.location(mount).filter(|_| mount.is_writable)?;
+        // The files of a read-only `hostPath` or share are not the pod's own.
+        let is_own = mount.is_writable || old.claim_of(mount).is_some();
+        let data = old.location(mount).filter(|_| is_own)?;
         let is_kept = (new.spec.mounts.iter()).any(|it| it.container == mount.container);
         let others = new.spec.mounts.iter();
         let others = others.filter(|it| !is_kept || it.container == mount.container);
@@ -151,7 +158,9 @@ pub fn relocations<'a>(old: NamedSpec<'a>, new: NamedSpec<'a>) -> Vec<Relocation
         let comparison = match Comparison::of(&Place::At(data), &gets.unwrap_or(Place::Nowhere)) {
             Comparison::Same => return None,
             // A container that was removed needs no data, as long as the others have it.
-            _ if is_reachable && !is_kept && covering.is_none() => return None,
+            _ if is_reachable && !is_kept && !has_new_container && covering.is_none() => {
+                return None;
+            }
             _ if is_reachable => Comparison::Unknown,
             different => different,
         };

@@ -213,8 +213,7 @@ impl<'s> Analysis<'_, 's> {
         let current = start.current;
         let previous = match (current.has_started(), start.is_replaced) {
             (true, true) => Some(current),
-            (true, false) => None,
-            (false, _) => self.index.predecessor(current),
+            _ => self.index.predecessor(current),
         };
         let is_rolled_back = matches!(self.placement(current), Some(Placement::AsPod(_)));
         let is_changed = |it: &&Pod| !std::ptr::eq(*it, start.spec) && !is_rolled_back;
@@ -252,13 +251,13 @@ impl<'s> Analysis<'_, 's> {
         let pod = start.current;
         let is_moving = start.is_replaced && pod.has_started();
         let is_first = !is_moving && start.object.kind == Kind::Pod && self.index.is_first_pod(pod);
-        let is_renamed = !matches!(pod.controller(), None | Some((Kind::StatefulSet, _)));
+        let keeps_name = matches!(pod.controller(), None | Some((Kind::StatefulSet, _)));
+        let is_stable = keeps_name && mount.sub_path.contains("POD_NAME");
         let field = match &mount.source {
             MountSource::Other(kind) => Some(kind.as_str()),
             MountSource::Scratch => return,
-            // The expression usually has the name of the pod.
             _ => {
-                (is_moving && is_renamed && mount.sub_path.contains("$(")).then_some("subPathExpr")
+                (is_moving && !is_stable && mount.sub_path.contains("$(")).then_some("subPathExpr")
             }
         };
         if let Some(field) = field {

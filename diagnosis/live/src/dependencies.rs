@@ -15,7 +15,7 @@ use kube::core::Selector;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::convert::identity;
-use tsunagu_convert::is_same_replica;
+use tsunagu_convert::{Likeness, likeness};
 use tsunagu_i18n::Lang;
 use tsunagu_parser::ObservedState;
 use tsunagu_parser::observed::{
@@ -400,11 +400,14 @@ fn may_have_left_data(state: &ObservedState, pod: &Pod) -> bool {
     let mut mounts = pod.mounts.iter().filter(|it| it.is_writable);
     let is_candidate = |volume: &Volume| {
         let (namespace, name) = volume.claim_ref().unwrap_or_default();
-        let is_replica = || pod.claim_names().any(|own| is_same_replica(own, name));
+        let is_similar = || {
+            pod.claim_names()
+                .any(|own| likeness(name, own) == Likeness::Strong)
+        };
         namespace == pod.meta.namespace
             && match pod.mounts(name) {
                 true => volume.host_path.is_some() && volume.affinity.is_none(),
-                false => volume.is_released() || is_replica(),
+                false => volume.is_released() || is_similar(),
             }
     };
     mounts.any(|it| matches!(it.source, MountSource::HostPath(_)))

@@ -23,7 +23,7 @@ mod simulation;
 mod trial;
 mod volume;
 
-pub(crate) use earlier_data::{question, return_to_earlier_data};
+pub(crate) use earlier_data::{question, reserve_for_replica, return_to_earlier_data};
 pub(crate) use estimate::qualify_recovery;
 pub(crate) use safety::Fix;
 pub(crate) use shown::{CheckedDiagnostic, check_all, check_diagnostics};

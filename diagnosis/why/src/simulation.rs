@@ -257,7 +257,8 @@ impl Outcome {
         let is_predecessor = |volume: &cluster::Volume| {
             let former = self.world.claim_name_of(volume);
             former.is_some_and(|(_, name)| {
-                convert::is_same_replica(name.as_str(), claim.spec.name.as_str())
+                convert::likeness(name.as_str(), claim.spec.name.as_str())
+                    != convert::Likeness::None
             })
         };
         let (volume, rule) = candidates

@@ -87,7 +87,7 @@ impl Fix {
         match data.starts_with("pv/") {
             true => {
                 let mut listed = self.deletes.iter().chain(&self.strands);
-                listed.any(|it| it == data) && (!must_ask || self.questions().next().is_some())
+                listed.any(|it| it == data) && (!must_ask || is_asked())
             }
             false => is_asked() || (!must_ask && risks.any(|it| it.to_string().contains(data))),
         }

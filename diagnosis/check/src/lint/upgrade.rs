@@ -102,7 +102,7 @@ pub(super) fn abandoned_data<'m>(all: &Group<'m>) -> Vec<Mistake<'m>> {
                     || (claim == new_claim && moved.new.is_some());
                 let is_abandoned = (is_in_reach || !is_mounted || claim.is_none())
                     && (new.name() == old.name()
-                        || moved.new.is_some_and(|it| it.path == moved.old.path))
+                        || (!is_mounted && moved.new.is_some_and(|it| it.path == moved.old.path)))
                     && (is_in_reach || new_claim.is_none_or(|it| upgrade.starts_empty(new, it)))
                     && !upgrade.deletes_claims_of(owner);
                 let data = claim.clone().unwrap_or_else(|| moved.old.path.clone());
@@ -183,12 +183,13 @@ fn misplaced<'m>(
     let (object, old) = (describe(workload), moved.old);
     let path = &old.path;
     let message = localized!(
-        "アップグレード後の {object} は、{path} にあったデータをそこに見つけられません",
+        "アップグレード後の {object} では、{path} に以前のデータがありません",
         "After the upgrade, {object} no longer finds its data at {path}"
     );
     let mut source = match (&claim, &old.source) {
         (Some(claim), _) => format!("PVC {claim}"),
         (_, MountSource::HostPath(path)) => format!("hostPath {path}"),
+        (_, MountSource::Remote { storage, path }) => format!("{storage} {path}").trim_end().into(),
         _ => old.volume.clone(),
     };
     if !old.sub_path.is_empty() {

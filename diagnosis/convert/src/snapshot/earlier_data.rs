@@ -1,16 +1,20 @@
 //! Finds the PVs that have the earlier data of a PVC. Nothing else answers that question.
 
-use super::{Index, mismatches, name_ordinal};
+use super::claim_names::{Likeness, is_other_replica, likeness, share_word};
+use super::{Index, mismatches};
 use crate::ObjectRef;
-use std::collections::{BTreeMap, HashMap};
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, HashMap, HashSet};
 use tsunagu_parser::observed::{
     Claim, Kind, Observation, ObservedTime, Pod, Volume, VolumeStatus, non_empty, text,
 };
 
-/// The words that say nothing about the application in the name of a PVC or PV.
-const GENERIC_WORDS: [&str; 8] = [
-    "claim", "data", "disk", "local", "pv", "pvc", "storage", "volume",
-];
+/// The time for which a guess about a reinstall stays likely, in seconds.
+const RECENT_SECS: u64 = 7 * 24 * 60 * 60;
+
+/// The number of other namespaces above which a PVC's name says nothing about a move. They then come
+/// and go, as previews do.
+const MAX_NAMESAKES: usize = 3;
 
 /// The PVs that have the data of a PVC, or may have, other than the one that it is bound to.
 #[derive(Clone, Debug, Default)]
@@ -25,38 +29,59 @@ pub struct EarlierData<'s> {
 #[derive(Default)]
 pub(super) struct UnusedVolumes<'s> {
     pub(super) by_namespace: BTreeMap<&'s str, Vec<&'s Volume>>,
-    by_name: HashMap<&'s str, Vec<&'s Volume>>,
+    by_claim: HashMap<(&'s str, &'s str), Vec<&'s Volume>>,
+    /// Those that are not in demand, by the name of their PVC and then by its namespace.
+    by_name: HashMap<&'s str, BTreeMap<&'s str, Vec<&'s Volume>>>,
+    /// The names of those whose PVC exists again, or is needed by a workload.
+    in_demand: HashSet<&'s str>,
 }
 
 impl<'s> UnusedVolumes<'s> {
-    /// Collects the Released and the reserved PVs, and those whose PVC a replica has left behind.
+    /// Collects the Released and the reserved PVs, and those of the PVCs that nothing uses or owns.
     /// `index` must have its pods.
     pub(super) fn new(index: &Index<'s>) -> UnusedVolumes<'s> {
         let observed = index.observed;
         let mut unused = UnusedVolumes::default();
+        let shows_users = observed.lists(Kind::Pod)
+            && (observed.lists(Kind::StatefulSet) || observed.lists(Kind::Deployment));
+        // A read of one namespace has no PVCs of the others, but it has their PVs.
+        let bound = observed.volumes.iter().filter(|it| it.is_bound());
+        let bound = LazyCell::new(|| HashSet::<_>::from_iter(bound.filter_map(Volume::claim_ref)));
         for volume in observed.volumes.iter() {
             let Some((namespace, name)) = volume.claim_ref() else {
                 continue;
             };
             let mut users = index.consumers(namespace, name);
+            let claim = || observed.claims.get(namespace, name);
             let is_unused = if is_unbound(volume) {
                 // The next pod is not meant to get the data of an ephemeral volume.
                 !users.any(|pod| pod.ephemeral.iter().any(|it| it == name))
             } else {
-                let claim = || observed.claims.get(namespace, name);
-                users.next().is_none()
-                    && observed.lists(Kind::Pod)
-                    && observed.lists(Kind::StatefulSet)
-                    && name_ordinal(name).is_some()
-                    && claim().is_some_and(|it| it.meta.has_manifest && !it.is_terminating())
+                let is_left =
+                    |it: &Claim| it.meta.has_manifest && it.owner.is_none() && !it.is_terminating();
+                shows_users && users.next().is_none() && claim().is_some_and(is_left)
             };
-            if is_unused {
-                unused
-                    .by_namespace
-                    .entry(namespace)
-                    .or_default()
-                    .push(volume);
-                unused.by_name.entry(name).or_default().push(volume);
+            if !is_unused {
+                continue;
+            }
+            (unused.by_namespace.entry(namespace).or_default()).push(volume);
+            (unused.by_claim.entry((namespace, name)).or_default()).push(volume);
+            let tables = [
+                &observed.stateful_sets,
+                &observed.deployments,
+                &observed.cron_jobs,
+            ];
+            let mut workloads = tables.into_iter().flat_map(|it| it.in_namespace(namespace));
+            let exists_again = is_unbound(volume)
+                && (claim().is_some_and(|it| it.status.is_some())
+                    || bound.contains(&(namespace, name)));
+            if exists_again
+                || workloads.any(|it| it.creates_claim(name) || it.template.mounts(name))
+            {
+                unused.in_demand.insert(&volume.meta.name);
+            } else {
+                let namesakes = unused.by_name.entry(name).or_default();
+                namesakes.entry(namespace).or_default().push(volume);
             }
         }
         unused
@@ -90,7 +115,8 @@ impl<'s> Index<'s> {
             };
         }
 
-        let own = Vec::from_iter(self.volumes_naming(object));
+        let is_elsewhere = |it: &&Volume| in_use.is_none_or(|used| !used.has_storage_of(it));
+        let own = Vec::from_iter(self.volumes_naming(object).filter(is_elsewhere));
         let is_leftover = |it: &&Volume| {
             (claim.zip(in_use)).is_some_and(|(claim, used)| was_left(it, used, claim))
         };
@@ -117,6 +143,7 @@ impl<'s> Index<'s> {
         {
             volumes = self.prepared_volumes(claim);
         }
+        volumes.retain(is_elsewhere);
         volumes.sort_by_key(|it| &it.meta.name);
         EarlierData {
             volumes,
@@ -126,11 +153,9 @@ impl<'s> Index<'s> {
 
     /// Returns the Released and the reserved PVs whose `claimRef` names a PVC, whatever they hold.
     pub fn volumes_naming(&self, claim: &ObjectRef) -> impl Iterator<Item = &'s Volume> {
-        let volumes = self.unused.by_name.get(&*claim.name).into_iter().flatten();
-        volumes.copied().filter(|volume| {
-            let (namespace, _) = volume.claim_ref().unwrap_or_default();
-            is_unbound(volume) && namespace == claim.namespace
-        })
+        let volumes = self.unused.by_claim.get(&(&*claim.namespace, &*claim.name));
+        let volumes = volumes.cloned().unwrap_or_default();
+        volumes.into_iter().filter(|it| is_unbound(it))
     }
 
     /// Returns all Released PVs that have a `claimRef`, by namespace.
@@ -150,77 +175,62 @@ impl<'s> Index<'s> {
         !volume.refers_to(claim) && (is_other_replica || self.is_in_demand(volume))
     }
 
-    /// Returns whether a workload needs the PVC that an unused PV names, or that PVC exists again.
     fn is_in_demand(&self, volume: &Volume) -> bool {
-        let (observed, (namespace, name)) = (self.observed, volume.claim_ref().unwrap_or_default());
-        let claim = observed.claims.get(namespace, name);
-        let sets = observed.stateful_sets.in_namespace(namespace);
-        let deployments = observed.deployments.in_namespace(namespace);
-        let mut workloads = (sets.chain(deployments)).chain(observed.cron_jobs.iter());
-        // A read of one namespace has no PVCs of the others, but it has their PVs.
-        let is_replaced = |it: &Volume| it.is_bound() && it.claim_ref() == volume.claim_ref();
-        workloads.any(|it| it.creates_claim(name) || it.template.mounts(name))
-            || (is_unbound(volume)
-                && (claim.is_some_and(|it| it.status.is_some())
-                    || observed.volumes.iter().any(is_replaced)))
+        self.unused.in_demand.contains(volume.meta.name.as_str())
     }
 
     /// Returns the PVs of the PVCs that `object` may have replaced: those of its name in another
-    /// namespace, or else those of a similar name in its own. Most charts call their template
-    /// `data`, so a PV that differs in both belongs to another application.
+    /// namespace, and those of a similar name in its own. Most charts call their template `data`,
+    /// so a PV that differs in both belongs to another application.
     fn predecessors(
         &self,
         object: &ObjectRef,
         claim: Option<&Claim>,
         in_use: Option<&Volume>,
     ) -> Vec<&'s Volume> {
-        let is_older = |time| in_use.is_none_or(|it| !is_after(time, it));
-        let is_free = |volume: &&Volume| {
-            // The age of a PV from a pool says nothing about when it was first used.
-            (is_older(volume.meta.creation_timestamp) || in_use.is_some_and(|it| it.is_picked))
-                && !self.is_in_demand(volume)
-        };
+        // A pod that has run for long without the data does not need it.
         let has_run = self.users_of(object).into_iter().any(Pod::has_started);
-        let moved = self.unused.by_name.get(&*object.name).into_iter().flatten();
-        let moved = moved.copied().filter(|it| {
-            let (namespace, _) = it.claim_ref().unwrap_or_default();
-            // An application that has run beside this one is not its predecessor.
-            namespace != object.namespace
-                && (is_unbound(it) || !object.namespace.is_empty())
-                && (it.is_bound() || is_older(it.phase_since) || !has_run)
-        });
-        let moved = Vec::from_iter(moved.filter(is_free));
-        if !moved.is_empty() {
-            return moved;
+        if has_run && claim.is_some_and(|it| !is_recent(it.meta.creation_timestamp)) {
+            return Vec::new();
         }
+        let is_older = |time| in_use.is_none_or(|it| !is_after(time, it));
+        let judge = |volume: &'s Volume| {
+            let (namespace, name) = volume.claim_ref().unwrap_or_default();
+            let is_moved = namespace != object.namespace && !object.namespace.is_empty();
+            // The age of a PV from a pool says nothing about when it was first used.
+            let is_pooled = in_use.is_some_and(|it| it.is_picked);
+            let is_free = is_moved == (name == object.name)
+                && (is_pooled || is_older(volume.meta.creation_timestamp))
+                && !self.is_in_demand(volume);
+            // Older versions of Kubernetes do not record when a PV was released.
+            let times = [volume.phase_since, volume.meta.creation_timestamp];
+            let released = times.into_iter().find(|it| it.min_age_secs.is_some());
+            let is_just_gone = !volume.is_bound()
+                && is_older(volume.phase_since)
+                && released.is_none_or(is_recent);
+            let likeness = is_free.then(|| likeness(name, &object.name))?;
+            let is_likely = match likeness {
+                Likeness::Strong => !has_run || is_just_gone || volume.is_bound(),
+                Likeness::Weak => !has_run && is_just_gone,
+                Likeness::None => false,
+            };
+            is_likely.then_some(((likeness, is_moved), volume))
+        };
 
-        // 2 for the same replica of a StatefulSet of a similar name, and 1 for either of the two.
-        let likeness = |volume: &Volume| {
-            let (_, name) = volume.claim_ref().unwrap_or_default();
-            let is_similar = share_word(name, &object.name, &object.namespace);
-            let is_replica = is_same_replica(name, &object.name);
-            let has_class = claim.is_none_or(|it| text(&it.class) == text(&volume.class));
-            let is_gone = volume.is_released() && is_older(volume.phase_since);
-            match (is_replica, is_similar) {
-                _ if name == object.name => 0,
-                (true, true) => 2,
-                (true, false) => u8::from(is_gone),
-                (false, true) => {
-                    u8::from(is_gone && has_class && !is_other_replica(name, &object.name))
-                }
-                (false, false) => 0,
+        let unused = &self.unused;
+        let lists = match object.namespace.as_str() {
+            "" => Vec::from_iter(unused.by_namespace.values()),
+            own => {
+                let namesakes = unused.by_name.get(&*object.name);
+                let namesakes = namesakes.filter(|it| it.len() <= MAX_NAMESAKES);
+                let namesakes = namesakes.into_iter().flat_map(BTreeMap::values);
+                namesakes.chain(unused.by_namespace.get(own)).collect()
             }
         };
-        let namespaces = self.unused.by_namespace.iter();
-        let renamed = match object.namespace.as_str() {
-            "" => Vec::from_iter(namespaces.flat_map(|(_, volumes)| volumes)),
-            own => Vec::from_iter(self.unused.by_namespace.get(own).into_iter().flatten()),
-        };
-        let renamed = renamed.into_iter().copied();
-        let mut renamed = Vec::from_iter(renamed.filter(|it| likeness(it) > 0).filter(is_free));
-        let best = renamed.iter().map(|it| likeness(it)).max();
-        renamed.retain(|it| Some(likeness(it)) == best);
-        renamed
+        let judged = Vec::from_iter(lists.into_iter().flatten().filter_map(|it| judge(it)));
+        let best = judged.iter().map(|(rank, _)| *rank).max();
+        let likeliest = judged.into_iter().filter(|(rank, _)| Some(*rank) == best);
+        likeliest.map(|(_, volume)| volume).collect()
     }
 
     /// Returns the Available PVs that may be meant for an unbound PVC: those that an earlier PVC
@@ -233,7 +243,7 @@ impl<'s> Index<'s> {
         let asks_for_existing = claim.has_selector() || non_empty(&claim.volume).is_some();
         let is_prepared = |volume: &&Volume| {
             let is_close = has(&exact, *volume) || has(&near, *volume);
-            let is_named = share_word(&volume.meta.name, claim.name(), "");
+            let is_named = share_word(&volume.meta.name, claim.name());
             if volume.meta.name.starts_with("pvc-") {
                 is_close || text(&volume.class) == text(&claim.class)
             } else if is_named {
@@ -273,26 +283,7 @@ fn was_left(other: &Volume, used: &Volume, claim: &Claim) -> bool {
     (is_newer && !is_pooled) || (was_chosen(used, claim) && is_after(other.phase_since, used))
 }
 
-/// Returns whether two PVC names, such as `data-old-0` and `data-new-0`, start with the same claim
-/// template and end with the same ordinal.
-pub fn is_same_replica(a: &str, b: &str) -> bool {
-    let key = |name| Some((str::split_once(name, '-')?.0, name_ordinal(name)?));
-    key(a).is_some() && key(a) == key(b)
-}
-
-/// Returns whether two PVC names belong to different templates or replicas of StatefulSets.
-fn is_other_replica(a: &str, b: &str) -> bool {
-    name_ordinal(a).and(name_ordinal(b)).is_some() && !is_same_replica(a, b)
-}
-
-/// Returns whether two names have a word in common that could be the name of an application. The
-/// name of their namespace counts only if it is all that one of them has, because it is often the
-/// prefix of every name in that namespace.
-fn share_word(a: &str, b: &str, namespace: &str) -> bool {
-    let words = |name| {
-        let words = str::split(name, ['-', '.']);
-        words.filter(|it| !GENERIC_WORDS.contains(it) && it.contains(char::is_alphabetic))
-    };
-    let mut shared = words(a).filter(|word| words(b).any(|other| other == *word));
-    shared.any(|word| word != namespace || words(a).count() == 1 || words(b).count() == 1)
+/// Returns whether something has happened within [`RECENT_SECS`], or the input does not show when.
+pub(super) fn is_recent(time: ObservedTime) -> bool {
+    (time.min_age_secs).is_none_or(|age| age <= RECENT_SECS)
 }

@@ -1,5 +1,6 @@
 //! Finds the node on which a pod has written to a `hostPath`.
 
+use super::earlier_data::is_recent;
 use super::{Index, is_accessible, workload_key};
 use tsunagu_model::cluster::HOSTNAME;
 use tsunagu_parser::observed::{Kind, Meta, Node, Pod};
@@ -20,7 +21,7 @@ impl<'s> Index<'s> {
     }
 
     /// Returns the pod of a Deployment that `pod` replaces. If that is gone, but `pod` is the first
-    /// of its revision, returns the template of the revision before.
+    /// of its revision and has not run for long, returns the template of the revision before.
     pub fn predecessor(&self, pod: &'s Pod) -> Option<&'s Pod> {
         let key = workload_key(pod).filter(|(kind, ..)| *kind == Kind::Deployment)?;
         let is_leaving = |other: &&Pod| {
@@ -34,7 +35,8 @@ impl<'s> Index<'s> {
         sibling.or_else(|| {
             let set = self.observed.controller_of(pod)?;
             let previous = self.previous_replica_set(set)?;
-            is_first_of(pod, &set.meta).then_some(&previous.template)
+            let is_news = !pod.has_started() || is_recent(pod.meta.creation_timestamp);
+            (is_news && is_first_of(pod, &set.meta)).then_some(&previous.template)
         })
     }
 

@@ -3,12 +3,11 @@
 use super::{MIN_RANDOM_LEN, REDACTED};
 use crate::observed::{ObservedState, text};
 
-/// What separates the parameters of a URL. Go's JSON encoder escapes the ampersand.
-const PARAMETER_SEPARATORS: [&str; 2] = ["&", r"\u0026"];
+/// What starts a parameter of a URL or a form. Go's JSON encoder escapes the ampersand.
+const PARAMETER_STARTS: [&str; 5] = ["?", "&", r"\u0026", "%3F", "%26"];
 
 /// The prefixes of the names that Kubernetes and AWS generate for volumes, snapshots and machines.
-const ID_PREFIXES: [&str; 9] = [
-    "csi-",
+const ID_PREFIXES: [&str; 8] = [
     "fs-",
     "fsap-",
     "i-",
@@ -22,18 +21,20 @@ const ID_PREFIXES: [&str; 9] = [
 /// Replaces the values in the query string of a URL, and long words that look random, with
 /// `[REDACTED]`, unless they name an object in `input`. This is for a message that is shown.
 ///
-/// If the message `is_known`, its lowercase words stay: they are the IDs that its fix refers to.
+/// If the message `is_known`, the IDs that its fix may refer to stay, such as UUIDs.
 #[must_use]
 pub fn redact_unnamed(message: &str, input: &ObservedState, is_known: bool) -> String {
-    let is_delimiter = |c: char| c.is_whitespace() || "\"'<>".contains(c);
-    let message = replace_runs(message, is_delimiter, |run| match run.split_once('?') {
-        Some((address, query)) => format!("{address}?{}", hide_values(query, input)),
-        None => run.into(),
+    let message = hide_parameters(message, input);
+    let is_outside_base64 = |c: char| !c.is_ascii_alphanumeric() && !"+/".contains(c);
+    let message = replace_runs(&message, is_outside_base64, |run| {
+        let is_hidden = run.contains('/') && looks_like_base64(run) && !names_object(run, input);
+        if is_hidden { REDACTED } else { run }.into()
     });
     let is_delimiter = |c: char| !c.is_ascii_alphanumeric() && !"-_+".contains(c);
     replace_runs(&message, is_delimiter, |word| {
-        let is_id = is_known && !word.contains(char::is_uppercase);
-        let is_hidden = !is_id && looks_random(word) && !names_object(word, input);
+        let is_id = !word.contains(char::is_uppercase)
+            && (word.contains('-') || word.len() <= MIN_RANDOM_LEN);
+        let is_hidden = !(is_known && is_id) && looks_random(word) && !names_object(word, input);
         if is_hidden { REDACTED } else { word }.into()
     })
 }
@@ -51,21 +52,39 @@ fn replace_runs(
     runs.collect()
 }
 
-fn hide_values(query: &str, input: &ObservedState) -> String {
-    let separator = PARAMETER_SEPARATORS
-        .into_iter()
-        .find(|it| query.contains(it));
-    let separator = separator.unwrap_or("&");
-    let parameters = query.trim_end_matches([':', ',', '.', ';', ')', '\\']);
-    let hidden = parameters
-        .split(separator)
-        .map(|it| match it.split_once('=') {
-            Some((name, value)) if !value.is_empty() && !names_object(value, input) => {
-                format!("{name}={REDACTED}")
-            }
-            _ => it.into(),
-        });
-    Vec::from_iter(hidden).join(separator) + &query[parameters.len()..]
+fn hide_parameters(mut rest: &str, input: &ObservedState) -> String {
+    let next_start = |text: &str| {
+        let starts = PARAMETER_STARTS.iter();
+        starts
+            .filter_map(|it| Some((text.find(it)?, it.len())))
+            .min()
+    };
+    let mut shown = String::new();
+    while let Some((position, len)) = next_start(rest) {
+        let is_name = |c: char| c.is_ascii_alphanumeric() || "_.-".contains(c);
+        let after_name = rest[position + len..].trim_start_matches(is_name);
+        let value = (after_name.strip_prefix('=')).or_else(|| after_name.strip_prefix("%3D"));
+        let tail = value.map_or(after_name, |it| it.trim_start_matches(['"', '\'']));
+        shown += &rest[..rest.len() - tail.len()];
+        let word = tail
+            .split(|c: char| c.is_whitespace() || "\"'<>".contains(c))
+            .next();
+        let word = word.filter(|_| value.is_some()).unwrap_or_default();
+        let word = next_start(word).map_or(word, |(end, _)| &word[..end]);
+        let word = word.trim_end_matches([':', ',', '.', ';', ')', '\\']);
+        let is_shown = word.is_empty() || names_object(word, input);
+        shown += if is_shown { word } else { REDACTED };
+        rest = &tail[word.len()..];
+    }
+    shown + rest
+}
+
+/// Returns whether a long run has as many capital letters as a key does, and a path does not.
+fn looks_like_base64(run: &str) -> bool {
+    let count = |class: fn(&u8) -> bool| run.bytes().filter(class).count();
+    run.len() >= 2 * MIN_RANDOM_LEN
+        && count(u8::is_ascii_uppercase) * 5 > run.len()
+        && count(u8::is_ascii_lowercase) * 5 > run.len()
 }
 
 /// Returns whether a word is or has a UUID, or a long run in which digits and letters, or small and
@@ -98,7 +117,8 @@ fn looks_random(word: &str) -> bool {
 fn names_object(word: &str, input: &ObservedState) -> bool {
     let mut handles = input.volumes.iter().filter_map(|it| text(&it.handle));
     let is_long = word.len() >= MIN_RANDOM_LEN;
-    (ID_PREFIXES.iter().any(|it| word.starts_with(it)) && !word.contains(char::is_uppercase))
+    let id = ID_PREFIXES.iter().find_map(|it| word.strip_prefix(it));
+    id.is_some_and(|id| id.chars().all(|c| c == '-' || c.is_ascii_hexdigit()))
         || (input.objects()).any(|(_, it)| it.name == word || it.uid.as_deref() == Some(word))
         || handles.any(|it| it == word || (is_long && it.contains(word)))
         || (input.events.iter()).any(|it| it.message.get("volume") == Some(word))
@@ -115,6 +135,10 @@ mod tests {
             (r#"Get "http://nas:5000/entry.cgi?_sid=§": EOF"#, "abc"),
             ("https://nas/login?user=§&pw=§: refused", "hunter2"),
             (r"https://nas/login?a=§\u0026b=§ failed", "x"),
+            ("https://nas/api%3Fsid%3D§ broke", "hunter2"),
+            (r#"https://nas/api?account="§"&pw="§" broke"#, "hunter2"),
+            ("body account=bob&_sid=§ broke", "i-love-cats"),
+            ("bad key § here", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"),
             ("session § has expired", "Zq7Xk29fLm4Rt8Vb1Nw6"),
             (
                 "cookie SID=§; was refused",
@@ -148,6 +172,7 @@ mod tests {
             "3f2504e0-4f89-41d3-9a0c-0305e82c3301 has no 9f86d081884c7d659a2f",
             "ControllerPublishVolume: InvalidVolume.NotFound for vol-0a1b2c3d4e5f60718",
             "pvc-0b7d5e2a-91c4-4f3e-8a61-5c2e9d7f1b30 of ebs-csi-node-5d6f7c8b9-x2k4p",
+            "/subscriptions/s/resourceGroups/Shop/providers/Microsoft.Compute/disks/data && exit",
             "ip-10-0-12-34.ec2.internal: x509 ERR_SSL_TLSV1_ALERT_UNKNOWN_CA",
         ] {
             assert_eq!(redact_unnamed(message, &input, false), message);

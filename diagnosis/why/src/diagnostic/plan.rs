@@ -291,6 +291,17 @@ impl Plan {
         }
     }
 
+    /// Returns whether the user chooses one of several PVs.
+    pub(crate) fn chooses_volume(&self) -> bool {
+        self.iter()
+            .any(|it| matches!(it, Action::AssignVolume(choices) if choices.len() > 1))
+    }
+
+    pub(crate) fn diagnoses_again(&self) -> bool {
+        let mut advice = self.iter().filter_map(Action::advice);
+        advice.any(|it| it.manual == Some(ManualStep::DiagnoseAgain))
+    }
+
     pub(crate) fn needs_fencing(&self) -> bool {
         self.iter().any(Action::needs_fencing)
     }

@@ -1,6 +1,7 @@
 //! Plans that give a PVC the PV with its earlier data, and the questions that take their place.
 
 use super::Fix;
+use super::safety::diagnose_again;
 use super::volume::{assign_volume, overwrite_warning};
 use crate::diagnostic::action::{
     Action, Advice, ClaimEdit, Fit, Manifest, TemplateEdit, WorkloadRef,
@@ -61,6 +62,12 @@ pub(crate) fn return_to_earlier_data(index: &Index<'_>, claim: &Claim) -> Option
         .filter(|_| is_moved)
 }
 
+/// Returns the plan that reserves its PV for the PVC of a replica that does not exist yet.
+pub(crate) fn reserve_for_replica(index: &Index<'_>, claim: &ObjectRef) -> Option<Plan> {
+    template_of(index, claim).filter(|_| claim.find(&index.observed.claims).is_none())?;
+    return_data(index, BTreeSet::from([claim.clone()]), |_| false)
+}
+
 /// Returns the plan that creates a missing PVC for the PV that is already reserved for it.
 pub(super) fn claim_reserved_volume(index: &Index<'_>, claim: &ObjectRef) -> Option<Plan> {
     index.volumes_naming(claim).find(|it| !it.is_released())?;
@@ -83,6 +90,7 @@ fn return_data(
     is_missing: impl Fn(&ObjectRef) -> bool,
 ) -> Option<Plan> {
     let (mut moves, mut choices) = (Vec::<Move<'_>>::new(), Vec::new());
+    let mut has_bound_choice = false;
     for object in claims {
         let earlier = index.earlier_data(&object);
         let claim = object
@@ -106,13 +114,23 @@ fn return_data(
                 is_own: earlier.is_own,
             }),
             _ if earlier.volumes.iter().any(|it| it.is_bound()) => {}
-            _ => choices.push(assign_volume(&object, &earlier.volumes)),
+            _ => {
+                has_bound_choice |= claim.is_some_and(|it| !it.is_pending());
+                choices.push(assign_volume(&object, &earlier.volumes));
+            }
         }
     }
     moves.retain(Move::is_possible);
     let plan = choices
         .into_iter()
         .fold(move_claims(index, &moves, is_missing), Plan::then);
+    let again = localized!(
+        "もう一度診断します。選んだ PV に PVC を移す手順が表示されます。",
+        "Run the diagnosis again, for the steps that move the PVC to the PV that you chose."
+    );
+    let plan = plan.then(Plan::from_steps(
+        has_bound_choice.then(|| diagnose_again(again)),
+    ));
     (!plan.steps.is_empty()).then_some(plan)
 }
 
@@ -126,6 +144,7 @@ fn move_claims(
         .iter()
         .filter_map(|it| it.claim.map(super::claim::check_unchanged));
     let mut plan = Plan::from_steps(confirmation(moves));
+    plan.steps.extend(lower_minimum(index, moves));
     plan.steps.extend(checks.map(PlannedStep::from));
     for step in moves {
         // The PVC is created first, so that the PV is unchanged if that fails.
@@ -217,14 +236,41 @@ fn confirmation(moves: &[Move<'_>]) -> Option<PlannedStep> {
         1 => "PV",
         _ => "PVs",
     };
-    let Text { ja, en } = list_names(names.iter().map(String::as_str));
+    let names = names.join(", ");
     let question = localized!(
-        "Pod に必要なデータがどこにあるか判断します。PV {ja} にある場合に限り続けます。",
-        "Decide which data the pod needs. Continue only if that is on {kind} {en}."
+        "Pod に必要なデータがどこにあるか判断します。PV {names} にある場合に限り続けます。",
+        "Decide which data the pod needs. Continue only if that is on {kind} {names}."
     );
     Some(PlannedStep::supporting(
         question,
         Advice::new(ManualStep::Review),
+    ))
+}
+
+/// Returns the step that lets a LimitRange admit PVCs as small as the PVs.
+fn lower_minimum(index: &Index<'_>, moves: &[Move<'_>]) -> Option<PlannedStep> {
+    let created = moves
+        .iter()
+        .filter(|it| it.claim.is_none() || it.replaces_claim());
+    let refusals = created.filter_map(|it| {
+        let size = it.volume.capacity.value()?.quantity()?;
+        let mut ranges = index
+            .observed
+            .limit_ranges
+            .in_namespace(&it.object.namespace);
+        Some((
+            size,
+            &ranges.find(|range| range.refuses_claim(size))?.meta.name,
+        ))
+    });
+    let (size, name) = refusals.min()?;
+    let instruction = localized!(
+        "LimitRange {name} の PVC の最小サイズを {size} 以下に下げます。",
+        "Lower the minimum size of a PVC in LimitRange {name} to {size} or less."
+    );
+    Some(PlannedStep::supporting(
+        instruction,
+        Advice::new(ManualStep::RaiseQuota),
     ))
 }
 
@@ -249,8 +295,8 @@ fn fit_templates(index: &Index<'_>, moves: &[Move<'_>]) -> Vec<PlannedStep> {
     Vec::from_iter(sets.into_iter().map(|(object, fits)| {
         let name = &object.name;
         let description = localized!(
-            "PV に合うサイズとアクセスモードを volumeClaimTemplates に指定して、StatefulSet {name} を再作成します。より大きいサイズが必要であれば、あとで PVC を拡張します。",
-            "Recreate StatefulSet {name} with the size and access modes of its earlier PVs in its volumeClaimTemplates. If it needs more space, expand the PVCs afterwards."
+            "PV に合うサイズとアクセスモードを volumeClaimTemplates に指定して、StatefulSet {name} を再作成します。より大きいサイズが必要であれば、StorageClass が対応している場合に、あとで PVC を拡張します。",
+            "Recreate StatefulSet {name} with the size and access modes of its earlier PVs in its volumeClaimTemplates. Expand the PVCs afterwards, if their StorageClass allows that."
         );
         let pod = index.pods_of(&object).first().map(|it| ObjectRef::from_object(*it));
         let workload = WorkloadRef {
@@ -349,8 +395,8 @@ impl<'s> Move<'s> {
         let Fit { size, modes } = self.fit(self.claim);
         let size = size.map(|size| {
             localized!(
-                "PV の容量は {size} のため、PVC もそのサイズを要求します。足りなければ、あとで PVC を拡張します。",
-                "The PV has only {size}, so the PVC asks for that. Expand the PVC afterwards if it needs more."
+                "PV の容量は {size} のため、PVC もそのサイズを要求します。StorageClass が対応していればあとで PVC を拡張し、そうでなければ元のマニフェストもこのサイズにします。",
+                "The PV has only {size}, so the PVC asks for that. Expand the PVC afterwards, or change your manifest if its StorageClass cannot."
             )
         });
         let modes = modes.map(|_| {
@@ -367,21 +413,26 @@ impl<'s> Move<'s> {
 pub(crate) fn question(missing: &MissingData, namespace: &str) -> Text {
     let pod = missing.subject(namespace);
     let Text { ja, en } = list_names(missing.volumes().iter().map(|it| it.name.as_str()));
+    let kind = if missing.volumes().len() == 1 {
+        "PV"
+    } else {
+        "PVs"
+    };
     match &missing.data {
         Data::Files {
             path,
             node: Some(node),
         } => localized!(
-            "{pod} に {path} のファイルが必要であれば、先に nodeSelector (kubernetes.io/hostname) で {node} に固定します。",
-            "If {pod} needs its files in {path}, first tie it to {node} with a nodeSelector for kubernetes.io/hostname."
+            "{pod} に {path} のファイルが必要であれば、nodeSelector (kubernetes.io/hostname) で {node} に固定します。",
+            "If {pod} needs its files in {path}, tie it to {node} with a nodeSelector for kubernetes.io/hostname."
         ),
         Data::Files { path, node: None } => localized!(
-            "各ノードの {path} を調べます。{pod} のファイルがあれば、先に nodeSelector (kubernetes.io/hostname) でそのノードに固定します。",
-            "Look at {path} on each node. If one has the files of {pod}, first tie the pod to it with a nodeSelector for kubernetes.io/hostname."
+            "各ノードの {path} を調べます。{pod} のファイルがあれば、nodeSelector (kubernetes.io/hostname) でそのノードに固定します。",
+            "Look at {path} on each node. If one has the files of {pod}, tie the pod to it with a nodeSelector for kubernetes.io/hostname."
         ),
         Data::Directory(path) => localized!(
-            "{pod} の {path} のマウントを、以前のリビジョンと比べます。意図した変更でなければ、先に元に戻します。",
-            "Compare the mount at {path} of {pod} with the earlier revision. Unless the change is intended, undo it first."
+            "{pod} の {path} のマウントを、以前のリビジョンと比べます。意図した変更でなければ、元に戻します。",
+            "Compare the mount at {path} of {pod} with the earlier revision. Unless the change is intended, undo it."
         ),
         Data::Opaque { volume, field } => localized!(
             "ボリューム {volume} ({field}) のデータを、{pod} の新しい Pod も使えることを確認します。",
@@ -389,7 +440,7 @@ pub(crate) fn question(missing: &MissingData, namespace: &str) -> Text {
         ),
         Data::Earlier { .. } | Data::Replaced(_) | Data::Unmounted(_) => localized!(
             "PV {ja} のデータが {pod} に不要な場合に限り続けます。",
-            "Continue only if {pod} can do without the data on PV {en}."
+            "Continue only if {pod} can do without the data on {kind} {en}."
         ),
     }
 }

@@ -135,6 +135,10 @@ impl Fix {
         volumes.any(|it| it.name == volume) && !self.strands.contains(&format!("pv/{volume}"))
     }
 
+    pub(super) fn show_as_alternative(&mut self) {
+        self.is_conditional = true;
+    }
+
     pub(super) fn interrupts_pods(&self) -> bool {
         self.interrupts_pods
     }

@@ -63,23 +63,45 @@ pub(crate) fn check_all(evidence: &Evidence<'_>, diagnostic: &Diagnostic) -> Vec
     let unchanged = checker.check(nothing.clone());
     let first = fixes.first().unwrap_or(&unchanged);
     let returned = earlier_data::return_missing(index, first, &checker.subject);
-    let returned = returned.and_then(|it| checker.verify(nothing.clone().after(it)));
-    let returned = returned.filter(|(_, it)| it.missing_data() != first.missing_data());
+    // The data of a bound PVC is missing until the user has chosen it and diagnosed again.
+    let is_interim = returned.as_ref().is_some_and(Plan::diagnoses_again);
+    let returned = returned.map(|it| {
+        if is_interim {
+            it
+        } else {
+            nothing.clone().after(it)
+        }
+    });
+    let returned = returned.and_then(|it| checker.verify(it));
+    let returned =
+        returned.filter(|(_, it)| is_interim || it.missing_data() != first.missing_data());
     let protects = || {
-        unchanged
-            .steps()
-            .iter()
-            .any(|it| it.is_precaution && it.manual.is_none())
+        let mut steps = unchanged.steps().iter();
+        steps.any(|it| it.is_precaution && it.manual.is_none())
     };
     if let Some((plan, fix)) = returned {
         plans.insert(0, plan);
         fixes.insert(0, fix);
     } else if fixes.first().is_none_or(Fix::loses_data) && protects() {
-        fixes.insert(0, unchanged);
+        fixes.insert(0, checker.verify(nothing).map_or(unchanged, |(_, fix)| fix));
         return fixes;
     }
-    if let Some(first) = fixes.first_mut().filter(|it| !it.missing_data().is_empty()) {
-        *first = checker.ask_first(plans.swap_remove(0), first);
+
+    let Some((plan, first)) = plans.into_iter().next().zip(fixes.first_mut()) else {
+        return fixes;
+    };
+    let is_guess = plan.iter().any(Action::is_condition)
+        && plan.iter().any(|it| matches!(it, Action::AssignVolume(_)));
+    if !first.missing_data().is_empty() && !plan.chooses_volume() {
+        *first = checker.ask_first(plan, first);
+    }
+    // If the guess is wrong, this is a first install, and the short answer needs its fix too.
+    let plain = fixes
+        .iter_mut()
+        .skip(1)
+        .find(|it| !it.missing_data().is_empty());
+    if let Some(plain) = plain.filter(|_| is_guess) {
+        plain.show_as_alternative();
     }
     fixes
 }

@@ -42,14 +42,25 @@ pub(super) fn assign_volume(claim: &ObjectRef, volumes: &[&Volume]) -> Plan {
             "Assign PV {name}, with its data, to PVC {claim_name}."
         )
     } else {
+        // The PVs may differ in nothing but their age.
+        let mut volumes = volumes.to_vec();
+        volumes.sort_by_key(|it| it.meta.creation_timestamp.timestamp);
+        let is_dated = volumes
+            .iter()
+            .all(|it| it.meta.creation_timestamp.timestamp.is_some());
+        let [ja, en] = if is_dated {
+            ["(古い順) ", ". From oldest to newest"]
+        } else {
+            ["", ""]
+        };
         let names = Vec::from_iter(volumes.iter().map(|it| match non_empty(&it.claim) {
             Some(former) => format!("{} ({})", it.meta.name, former.trim_start_matches('/')),
             None => it.meta.name.clone(),
         }));
         let names = names.join(", ");
         localized!(
-            "PV {names} のうち、PVC {claim_name} に必要なデータがあるものを選び、PV_NAME に指定して割り当てます。",
-            "Decide which PV has the data that PVC {claim_name} needs, and assign it as PV_NAME: {names}."
+            "PV {names} {ja}のうち、PVC {claim_name} に必要なデータがあるものを選び、PV_NAME に指定して割り当てます。",
+            "Decide which PV has the data that PVC {claim_name} needs, and assign it as PV_NAME{en}: {names}."
         )
     };
     let choices = volumes

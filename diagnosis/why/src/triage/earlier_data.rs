@@ -8,6 +8,7 @@ use crate::evidence::Evidence;
 use crate::fix;
 use crate::simulation::Resolution;
 use crate::text::localized;
+use tsunagu_convert::text::list_names;
 use tsunagu_convert::{Index, ObjectRef, VolumeRef, name_ordinal};
 use tsunagu_effects::{Change, Effects, MissingData, missing_at_start};
 use tsunagu_i18n::Text;
@@ -45,7 +46,17 @@ pub(super) fn check_claim(
         Kind::Pvc.format_object(claim.name()),
         Kind::Pv.format_object(&volume.meta.name),
     ];
-    let finding = describe_volume(claim, volume, earlier.is_own);
+    let finding = match &earlier.volumes[..] {
+        [_] => describe_volume(claim, volume, earlier.is_own),
+        volumes => {
+            let name = claim.name();
+            let Text { ja, en } = list_names(volumes.iter().map(|it| &*it.meta.name));
+            localized!(
+                "PVC {name} の以前のデータは、PV {ja} のいずれかにあるかもしれません。",
+                "The earlier data of PVC {name} may be on one of the PVs {en}."
+            )
+        }
+    };
     let source_lines = [lines(&volume.status)];
     Some(match diagnostic.filter(needs_attention) {
         Some(blocked) if blocked.mentions(&objects[1]) => blocked,
@@ -59,7 +70,12 @@ pub(super) fn check_claim(
             let unused = unused.with_reason(describe_phase(volume)).about(&[about]);
             let mut unused = with_fate(index, volume, unused.citing(&source_lines));
             let plan = fix::return_to_earlier_data(index, claim);
-            unused.fixes = vec![plan.unwrap_or_else(|| copy_by_hand(volume))];
+            let mut plan = plan.unwrap_or_else(|| copy_by_hand(volume));
+            plan.notes.push(localized!(
+                "そのデータが不要であれば、対処は不要です。PV を削除すると、この報告はなくなります。",
+                "If that data is not needed, nothing has to be done. This report ends when its PV is deleted."
+            ));
+            unused.fixes = vec![plan];
             unused
         }
     })
@@ -98,9 +114,9 @@ fn describe_phase(volume: &Volume) -> Text {
             "PVC は削除されましたが、PV の claimRef はその UID を保持しています。",
             "Its PVC was deleted, but the PV's claimRef still holds the UID of that PVC."
         ),
-        Some((_, former)) if volume.is_bound() => localized!(
-            "PVC {former} は残っていますが、それを使う Pod もワークロードもありません。",
-            "PVC {former} still exists, but no pod or workload uses it."
+        Some((namespace, former)) if volume.is_bound() => localized!(
+            "PVC {namespace}/{former} は残っていますが、それを使う Pod もワークロードもありません。",
+            "PVC {namespace}/{former} still exists, but no pod or workload uses it."
         ),
         _ => localized!(
             "PVC がバインドされるのは、PVC がまだバインドされておらず、PV が要求を満たす場合だけです。",
@@ -163,8 +179,9 @@ pub(super) fn report_released(index: &Index<'_>, volume: &Volume) -> Diagnostic 
             "It keeps whatever was written in between."
         ));
     }
+    let reserve = fix::reserve_for_replica(index, &claim);
     Diagnostic {
-        fixes: vec![copy_by_hand(volume)],
+        fixes: vec![reserve.unwrap_or_else(|| copy_by_hand(volume))],
         ..diagnostic
     }
 }

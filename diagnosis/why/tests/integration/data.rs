@@ -333,7 +333,7 @@ fn a_reserved_volume_that_is_too_small_is_not_replaced_silently() {
         .fixes
         .iter()
         .filter(|fix| fix.description.starts_with("Create a PV"));
-    assert!(creations.all(|it| it.strands.contains(&"pv/events-disk-0".into())));
+    assert_eq!(creations.next().unwrap().strands[0], "pv/events-disk-0");
     assert_contains(&diagnostic.fixes[0].commands.concat(), r#""storage":"1Gi""#);
     assert!(diagnostic.fixes[0].strands.is_empty());
 }
@@ -381,10 +381,16 @@ fn a_workload_without_pods_is_checked_for_stranded_data() {
         dump = without(&dump, name);
     }
     let dump = dump.replace("eplicas: 2", "eplicas: 0");
-    assert_eq!(
-        only_answer(&dump, "statefulset/kafka").cause,
-        Cause::ReleasedPv
-    );
+    let answers = diagnose_objects(&read(&dump), &["statefulset/kafka"], Lang::En);
+    let answers = answers.unwrap().items;
+    assert_eq!(answers.len(), 2);
+    for (ordinal, answer) in answers.iter().enumerate() {
+        assert_eq!(answer.cause, Cause::ReleasedPv);
+        assert_commands(
+            &answer.fixes[0],
+            &[&format!("patch pv events-disk-{ordinal} ")],
+        );
+    }
 }
 
 /// Returns the first fix of the only answer for an object in a recorded dump.
@@ -686,7 +692,7 @@ fn the_user_chooses_between_released_volumes_of_other_namespaces() {
     let diagnostic = diagnose(&recorded_dump("two-released-candidates"));
     assert_contains(
         &diagnostic.fixes[0].description,
-        "ssd-a-1 (shop/data-pg-0), ssd-b-1 (shop-staging/data-pg-0)",
+        "newest: ssd-b-1 (shop-staging/data-pg-0), ssd-a-1 (shop/data-pg-0)",
     );
     assert_commands(&diagnostic.fixes[0], &["patch pv PV_NAME"]);
 }

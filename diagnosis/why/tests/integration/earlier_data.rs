@@ -31,6 +31,115 @@ fn a_pod_is_not_started_on_the_empty_volume_of_a_reinstall() {
     assert_eq!(fixes.last().unwrap().strands, [format!("pv/{EARLIER}")]);
 }
 
+/// Replaces `from` with `to` in the Released PVs of a dump.
+fn with_released(dump: &str, from: &str, to: &str) -> String {
+    let items = dump
+        .split("\n- ")
+        .map(|item| match item.contains("phase: Released") {
+            true => item.replace(from, to),
+            false => item.into(),
+        });
+    let changed = Vec::from_iter(items).join("\n- ");
+    assert_ne!(changed, dump);
+    changed
+}
+
+#[test]
+fn a_guess_comes_with_the_plain_fix_for_a_first_install() {
+    let dump = recorded_dump("cordon-and-renamed-pvc");
+    let fixes = answer(&dump, "deploy/blog").fixes;
+    assert_eq!(fixes[0].steps[0].manual, Some(ManualStep::Review));
+    let plain = fixes.iter().find(|it| it.is_conditional).unwrap();
+    assert_commands(plain, &["uncordon node-a"]);
+
+    let unrelated = with_released(&dump, "name: blog-data", "name: search-index");
+    assert_commands(
+        &answer(&unrelated, "deploy/blog").fixes[0],
+        &["uncordon node-a"],
+    );
+}
+
+#[test]
+fn a_running_pod_is_doubted_only_for_a_recent_namesake() {
+    let own = recorded_dump("reinstall-over-exceeded-quota");
+    let resolution = |dump: &str| answer(dump, "deploy/docs").resolution;
+    let moved = with_released(&own, "namespace: docs", "namespace: staging");
+    assert_eq!(resolution(&moved), Resolution::Unknown);
+    assert_eq!(
+        resolution(&with_released(&moved, "2027-01", "2026-02")),
+        Resolution::Healthy
+    );
+    // The PV of its own name is no guess.
+    assert_eq!(
+        resolution(&with_released(&own, "2027-01", "2026-02")),
+        Resolution::Unknown
+    );
+
+    let cron_job = "---\napiVersion: batch/v1\nkind: CronJob\nmetadata: {name: a, namespace: other}\n\
+        spec: {jobTemplate: {spec: {template: {spec: {volumes: \
+        [{name: v, persistentVolumeClaim: {claimName: docs}}]}}}}}\nstatus: {}\n";
+    assert_eq!(resolution(&(moved + cron_job)), Resolution::Unknown);
+}
+
+#[test]
+fn a_choice_between_pvs_for_a_bound_pvc_ends_with_the_next_diagnosis() {
+    let dump = recorded_dump("reinstall-on-bound-empty-pvc");
+    let released = dump
+        .split("\n- ")
+        .find(|it| it.contains("phase: Released"))
+        .unwrap();
+    let other = released
+        .replace("29f7abc4", "11111111")
+        .replace("uid: ", "uid: 1");
+    let dump = dump.replace(released, &format!("{released}\n- {other}"));
+    for object in ["deploy/wiki", "pvc/wiki"] {
+        let fix = &answer(&dump, object).fixes[0];
+        assert_commands(fix, &["patch pv PV_NAME"]);
+        assert_eq!(
+            fix.steps.last().unwrap().manual,
+            Some(ManualStep::DiagnoseAgain)
+        );
+    }
+}
+
+#[test]
+fn a_limit_range_is_lowered_before_a_pvc_is_recreated_below_its_minimum() {
+    let mentions_range = |min: &str| {
+        let range = format!(
+            "---\napiVersion: v1\nkind: LimitRange\nmetadata: {{name: sizes, namespace: mail}}\n\
+             spec: {{limits: [{{type: PersistentVolumeClaim, min: {{storage: {min}}}}}]}}\n"
+        );
+        let dump = recorded_dump("reinstall-larger-than-pv") + &range;
+        instructions(&answer(&dump, "deploy/mail").fixes[0]).contains("LimitRange sizes to 2Gi")
+    };
+    assert!(mentions_range("3Gi"));
+    assert!(!mentions_range("2Gi"));
+}
+
+#[test]
+fn only_the_systems_own_directories_are_not_data() {
+    let dump = recorded_dump("host-path-node-lost-its-label");
+    let looks_for = |path: &str| {
+        let fixes = answer(&dump.replace("/srv/photos", path), "deploy/photos").fixes;
+        fixes[0].commands[0].starts_with("ls ")
+    };
+    for path in [
+        "/etc/pihole",
+        "/tmp/photos",
+        "/var/lib/docker/volumes/db/_data",
+    ] {
+        assert!(looks_for(path), "{path}");
+    }
+    for path in [
+        "/etc/localtime",
+        "/tmp",
+        "/var/log/pods",
+        "/run/docker.sock",
+    ] {
+        assert!(!looks_for(path), "{path}");
+    }
+}
+
 #[test]
 fn an_exceeded_quota_is_raised_before_a_pvc_is_deleted() {
     let fix = &answer(

@@ -2,26 +2,40 @@
 
 use std::path::Path;
 
-/// The directories of a node that belong to its operating system or to Kubernetes. A pod that
-/// mounts one wants that of whichever node it runs on.
-const SYSTEM_DIRECTORIES: [&str; 18] = [
+/// The directories of a node that belong to its operating system or to Kubernetes, with all that is
+/// in them. A pod that mounts one wants that of whichever node it runs on.
+const SYSTEM_TREES: [&str; 20] = [
     "/dev",
-    "/etc",
+    "/etc/cni",
+    "/etc/iscsi",
+    "/etc/kubernetes",
+    "/etc/localtime",
+    "/etc/machine-id",
+    "/etc/pki",
+    "/etc/ssl",
+    "/etc/timezone",
     "/lib",
     "/opt/cni",
     "/proc",
-    "/run",
+    "/run/containerd",
     "/sys",
-    "/tmp",
     "/usr/bin",
     "/usr/lib",
-    "/usr/share/zoneinfo",
-    "/var/lib/containerd",
-    "/var/lib/csi",
-    "/var/lib/docker",
+    "/usr/share",
     "/var/lib/kubelet",
     "/var/log",
     "/var/run",
+];
+
+/// Such directories in which people also keep the data of applications.
+const SYSTEM_DIRECTORIES: [&str; 8] = [
+    "/",
+    "/etc",
+    "/run",
+    "/tmp",
+    "/var/lib/containerd",
+    "/var/lib/docker",
+    "/var/lib/docker/containers",
     "/var/tmp",
 ];
 
@@ -51,9 +65,13 @@ pub enum MountSource {
     ClaimTemplate,
     /// This directory of the pod's node.
     HostPath(String),
-    /// A share or a disk that the pod names, and that is the same on every node. This is the kind
-    /// of the volume, such as `nfs`.
-    Remote(String),
+    /// A share or a disk that the pod names, and that is the same on every node.
+    Remote {
+        /// The kind of the volume and what identifies it, such as `nfs nas.example`.
+        storage: String,
+        /// The directory in it, if any.
+        path: String,
+    },
     /// An `emptyDir` or an ephemeral volume, which goes with its pod.
     Scratch,
     /// Any other kind of volume, such as `flexVolume`.
@@ -63,9 +81,15 @@ pub enum MountSource {
 impl MountSource {
     /// Returns the source for a `hostPath`, unless that cannot hold the data of an application.
     pub(crate) fn from_host_path(path: &str, path_type: &str) -> Option<MountSource> {
-        let is_system = path == "/"
-            || path_type == "Socket"
-            || (SYSTEM_DIRECTORIES.iter()).any(|it| Path::new(path).starts_with(it));
+        let directory = Path::new(path);
+        let is_system = path_type == "Socket"
+            || directory
+                .extension()
+                .is_some_and(|it| it == "sock" || it == "lock")
+            || SYSTEM_DIRECTORIES
+                .iter()
+                .any(|it| directory == Path::new(it))
+            || SYSTEM_TREES.iter().any(|it| directory.starts_with(it));
         (!is_system).then(|| MountSource::HostPath(path.into()))
     }
 }

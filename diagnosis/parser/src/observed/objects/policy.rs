@@ -4,7 +4,7 @@ use super::meta::{Meta, Object, objects};
 use super::workload::Pod;
 use crate::observed::values::Kind;
 use tsunagu_manifests::pod::{PodResources, Requirements};
-use tsunagu_model::cluster::{Requirement, ResourceList};
+use tsunagu_model::cluster::{Quantity, Requirement, ResourceList};
 
 objects! {
     /// A PodDisruptionBudget.
@@ -126,6 +126,12 @@ impl LimitRange {
                 .all(|container| item.admits(&container.resources))
         });
         admits_containers && self.items("Pod").all(|item| item.admits(&pod.total()))
+    }
+
+    /// Whether a PVC of this size is below its minimum.
+    pub fn refuses_claim(&self, size: &Quantity) -> bool {
+        let mut items = self.items("PersistentVolumeClaim");
+        items.any(|item| size.milli_value() < item.min.amount("storage"))
     }
 
     /// Whether it restricts the size of new PVCs.

@@ -80,6 +80,8 @@ objects! {
         phase_since: ObservedTime,
         /// The `path` of its `hostPath`.
         host_path: Option<String>,
+        /// The server and the path of its `nfs` share.
+        share: Option<(String, String)>,
     }
     /// A StorageClass.
     StorageClass: StorageClass {
@@ -197,6 +199,16 @@ impl Volume {
     /// be reclaimed afterwards.
     pub fn is_released(&self) -> bool {
         self.status.is(VolumeStatus::Released) || self.status.is(VolumeStatus::Failed)
+    }
+
+    /// Returns whether another PV is known to show the same files.
+    pub fn has_storage_of(&self, other: &Volume) -> bool {
+        let nodes = |it: &Volume| it.topology.as_ref().map(|it| it.value.clone());
+        (self.disk().is_some() && self.disk() == other.disk())
+            || (self.share.is_some() && self.share == other.share)
+            || (self.host_path.is_some()
+                && self.host_path == other.host_path
+                && nodes(self) == nodes(other))
     }
 
     /// Returns whether its manifest has a `hostPath`, and nothing else that is not modeled.

@@ -30,11 +30,28 @@ const REMOTE: [&str; 13] = [
     "vsphereVolume",
 ];
 
-/// Reads the mounts of the regular containers. An init container only prepares their data.
+/// The fields with which those kinds identify a share or a disk.
+const ADDRESS_FIELDS: [&str; 10] = [
+    "diskURI",
+    "endpoints",
+    "image",
+    "iqn",
+    "lun",
+    "pdName",
+    "server",
+    "shareName",
+    "volumeID",
+    "volumePath",
+];
+
+/// Reads the mounts of the regular containers and the sidecars. Any other init container only
+/// prepares their data.
 pub(super) fn read(pod: &YamlNode<'_>) -> Vec<Mount> {
     let volumes = pod.list_at(&["spec", "volumes"]);
     let mut mounts = Vec::new();
-    for container in pod.list_at(&["spec", "containers"]) {
+    let sidecars = pod.list_at(&["spec", "initContainers"]).iter();
+    let sidecars = sidecars.filter(|it| it.text_at(&["restartPolicy"]) == Some("Always"));
+    for container in pod.list_at(&["spec", "containers"]).iter().chain(sidecars) {
         for entry in container.list_at(&["volumeMounts"]) {
             let text = |key| entry.text_at(&[key]);
             let volume = volumes
@@ -69,7 +86,15 @@ fn source(kind: &str, settings: &YamlNode<'_>) -> Option<MountSource> {
         "hostPath" => return MountSource::from_host_path(text("path"), text("type")),
         "emptyDir" | "ephemeral" => MountSource::Scratch,
         _ if CONFIGURATION.contains(&kind) => return None,
-        _ if REMOTE.contains(&kind) => MountSource::Remote(kind.into()),
+        _ if REMOTE.contains(&kind) => {
+            let address = ADDRESS_FIELDS
+                .iter()
+                .filter_map(|key| settings.text_at(&[key]));
+            MountSource::Remote {
+                storage: Vec::from_iter([kind].into_iter().chain(address)).join(" "),
+                path: text("path").into(),
+            }
+        }
         _ => MountSource::Other(kind.into()),
     })
 }

@@ -87,6 +87,8 @@ pub(super) fn read_volume(manifest: &YamlNode<'_>, volume: &mut Volume) {
     volume.is_picked = annotation(manifest, "pv.kubernetes.io/bound-by-controller").is_some();
     volume.phase_since =
         ObservedTime::from_timestamp(timestamp(manifest, &["status", "lastPhaseTransitionTime"]));
+    let share = |key| manifest.text_at(&["spec", "nfs", key]).map(String::from);
+    volume.share = share("server").zip(share("path"));
     volume.host_path = (manifest.text_at(&["spec", "hostPath", "path"])).map(Into::into);
 
     volume.claim = manifest.at(&["spec", "claimRef"]).and_then(|reference| {

@@ -69,6 +69,7 @@ impl Check<'_, '_> {
         let missing = effects
             .undescribed_data()
             .filter(|it| !self.plan.asked.contains(it));
+        let missing = missing.filter(|it| !(self.plan.chooses_volume() && it.volumes().len() > 1));
         cautions.extend(missing.map(|it| it.description(namespace)));
         let looks_for_data = |it: &Action| matches!(it.inner(), Action::Review(it) if it.released);
         if effects.starts_empty() && !self.plan.iter().any(looks_for_data) {

@@ -315,8 +315,8 @@ impl<'a> Script<'a> {
 fn find_files(path: &str) -> Step<Text> {
     Step {
         instruction: localized!(
-            "各ノードでこれを実行し、Pod のファイルがあるノードを探します。それが次の手順の NODE_NAME です。",
-            "Run this on each node to find the one that has the pod's files. It is NODE_NAME in the next step."
+            "各ノードでこれを実行します。Pod のファイルがあるノードが、次の手順の NODE_NAME です。どこにもなければ、任意のノードを選びます。",
+            "Run this on each node. NODE_NAME in the next step is the one that has the pod's files, or any node if none has."
         ),
         command: Some(format!("ls -la {}", quoted(path))),
         manual: Some(ManualStep::LookUp),
