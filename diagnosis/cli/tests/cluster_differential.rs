@@ -10,17 +10,17 @@ use tsunagu_lab::Binaries;
 use tsunagu_lab::differential::{self, Finding, Options, Report};
 
 /// A PV is deleted while it is bound.
-const PROBLEM: u32 = 60138;
+const PROBLEM: u32 = 81090;
 /// A PVC has no StorageClass.
-const NO_CLASS: u32 = 60036;
+const NO_CLASS: u32 = 81041;
 /// A Deployment is reinstalled over its Released PV.
-const REINSTALL: u32 = 60186;
+const REINSTALL: u32 = 81060;
 /// A pod's node is down.
-const NODE_DOWN: u32 = 228;
+const NODE_DOWN: u32 = 81002;
 /// A mount fails with an error from the catalog.
-const KNOWN_ERROR: u32 = 60126;
+const KNOWN_ERROR: u32 = 81084;
 /// A Deployment is deleted.
-const NO_PROBLEM: u32 = 42;
+const NO_PROBLEM: u32 = 81115;
 
 /// A fake binary with fixed output. It exits with 0, which for `what-if` means that it found no
 /// problem. Its output is a `why` diagnosis in which the only fix deletes all data.
@@ -68,7 +68,7 @@ fn the_control_plane_confirms_verdicts_and_fixes() {
     let fixed = report.seeds(&[Finding::FirstFixWorked, Finding::OtherFixWorked]);
     assert_eq!(
         fixed,
-        [NODE_DOWN, NO_CLASS, KNOWN_ERROR, REINSTALL],
+        [NODE_DOWN, NO_CLASS, REINSTALL, KNOWN_ERROR],
         "{report}"
     );
 }

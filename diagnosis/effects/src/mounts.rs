@@ -139,7 +139,9 @@ impl<'s> Analysis<'_, 's> {
     /// Compares the directories and the nodes of the pods that start.
     pub(crate) fn compare_directories(&mut self) {
         for start in self.starts() {
-            self.compare_specs(&start);
+            for previous in self.earlier_specs(&start) {
+                self.compare_specs(&start, previous);
+            }
             let current = start.current;
             if matches!(
                 current.controller(),
@@ -208,18 +210,29 @@ impl<'s> Analysis<'_, 's> {
         objects.into_iter().find_map(|it| self.placements.get(&it))
     }
 
-    /// Compares the mounts of a pod with those of the pod that ran before it.
-    fn compare_specs(&mut self, start: &Start<'s>) {
+    /// Returns the specs with which a pod, or those before it, ran.
+    fn earlier_specs(&self, start: &Start<'s>) -> Vec<&'s Pod> {
         let current = start.current;
-        let previous = match (current.has_started(), start.is_replaced) {
-            (true, true) => Some(current),
-            _ => self.index.predecessor(current),
+        let mut specs = match self.placement(current) {
+            Some(Placement::AsPod(_)) => Vec::new(),
+            _ if current.has_started() && start.is_replaced => vec![current],
+            _ => {
+                let waits = !current.has_started();
+                let previous = self.index.predecessor(current).filter(|_| waits);
+                Vec::from_iter(
+                    previous
+                        .into_iter()
+                        .chain(self.index.replaced_templates(current)),
+                )
+            }
         };
-        let is_rolled_back = matches!(self.placement(current), Some(Placement::AsPod(_)));
-        let is_changed = |it: &&Pod| !std::ptr::eq(*it, start.spec) && !is_rolled_back;
-        let Some(previous) = previous.filter(is_changed) else {
-            return;
-        };
+        specs.retain(|it| !std::ptr::eq(*it, start.spec));
+        specs
+    }
+
+    /// Compares the mounts of a pod with those of one that ran before it.
+    fn compare_specs(&mut self, start: &Start<'s>, previous: &'s Pod) {
+        let current = start.current;
         let [old, new] = [previous, start.spec].map(|spec| NamedSpec {
             spec,
             name: current.name(),

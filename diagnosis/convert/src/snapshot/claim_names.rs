@@ -23,7 +23,7 @@ const GENERIC_WORDS: [&str; 12] = [
 pub enum Likeness {
     /// They belong to different applications or replicas.
     None,
-    /// They have only a claim template and an ordinal in common, or one word.
+    /// They have only a claim template and an ordinal in common, or the new name is shorter.
     Weak,
     /// The new name has all that the old one says about the application, or has the same chart.
     Strong,
@@ -32,6 +32,13 @@ pub enum Likeness {
 /// Compares the name of an earlier PVC with that of a new one.
 #[must_use]
 pub fn likeness(old: &str, new: &str) -> Likeness {
+    // A second attempt at a PVC often gets a number, which is not an ordinal.
+    if name_ordinal(old).is_none()
+        && name_ordinal(new).is_some()
+        && new.rsplit_once('-').is_some_and(|(it, _)| it == old)
+    {
+        return Likeness::Strong;
+    }
     let [old_words, new_words] = [old, new].map(words);
     let numbers =
         |words: &[&str]| Vec::from_iter(words.iter().filter_map(|it| it.parse::<u32>().ok()));
@@ -50,9 +57,9 @@ pub fn likeness(old: &str, new: &str) -> Likeness {
     // Helm puts the name of the chart after that of the release.
     let has_same_chart = !old_words.is_empty() && old_words.last() == new_words.last();
     let is_shortened = is_within(&new_words, &old_words);
-    if is_within(&old_words, &new_words) || (are_replicas && (is_shortened || has_same_chart)) {
+    if is_within(&old_words, &new_words) || has_same_chart || (are_replicas && is_shortened) {
         Likeness::Strong
-    } else if are_replicas || is_shortened || has_same_chart || old == new {
+    } else if are_replicas || is_shortened || old == new {
         Likeness::Weak
     } else {
         Likeness::None
@@ -63,7 +70,8 @@ pub fn likeness(old: &str, new: &str) -> Likeness {
 pub(super) fn is_other_replica(a: &str, b: &str) -> bool {
     let key = |name| {
         let (template, _) = str::split_once(name, '-')?;
-        let template = (!GENERIC_WORDS.contains(&template)).then_some(template);
+        let is_generic = GENERIC_WORDS.contains(&template) || template.contains("data");
+        let template = (!is_generic).then_some(template);
         Some((template, name_ordinal(name)?))
     };
     key(a).zip(key(b)).is_some_and(|(a, b)| a != b)
@@ -96,6 +104,9 @@ mod tests {
             ("datadir-kafka-0", "data-kafka-0", Strong),
             ("loki", "storage-loki-0", Strong),
             ("blog-data", "blog-data-v2", Strong),
+            ("pgdata-postgres-0", "data-postgres-0", Strong),
+            ("mysql-pvc", "mysql-pvc-2", Strong),
+            ("mon-grafana", "obs-grafana", Strong),
             ("data-redis-0", "data-mysql-0", Weak),
             ("data-acme-redis-0", "data-acme-kafka-0", Weak),
             ("blog-uploads", "blog", Weak),

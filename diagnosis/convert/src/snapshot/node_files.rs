@@ -21,7 +21,7 @@ impl<'s> Index<'s> {
     }
 
     /// Returns the pod of a Deployment that `pod` replaces. If that is gone, but `pod` is the first
-    /// of its revision and has not run for long, returns the template of the revision before.
+    /// of its revision, returns the template of the revision before.
     pub fn predecessor(&self, pod: &'s Pod) -> Option<&'s Pod> {
         let key = workload_key(pod).filter(|(kind, ..)| *kind == Kind::Deployment)?;
         let is_leaving = |other: &&Pod| {
@@ -35,9 +35,21 @@ impl<'s> Index<'s> {
         sibling.or_else(|| {
             let set = self.observed.controller_of(pod)?;
             let previous = self.previous_replica_set(set)?;
-            let is_news = !pod.has_started() || is_recent(pod.meta.creation_timestamp);
-            (is_news && is_first_of(pod, &set.meta)).then_some(&previous.template)
+            is_first_of(pod, &set.meta).then_some(&previous.template)
         })
+    }
+
+    /// Returns the templates that the recent rollouts of a pod's Deployment have replaced, newest
+    /// first. A rollback ends the list, as it settles which template is right.
+    pub fn replaced_templates(&self, pod: &'s Pod) -> impl Iterator<Item = &'s Pod> {
+        let sets = std::iter::successors(self.observed.controller_of(pod), |set| {
+            let created = set.meta.creation_timestamp;
+            let previous = self
+                .previous_replica_set(set)
+                .filter(|_| is_recent(created));
+            previous.filter(|it| !it.meta.creation_timestamp.is_after(created))
+        });
+        sets.skip(1).map(|set| &set.template)
     }
 
     /// Returns whether no pod of the same workload can have run before `pod`.

@@ -61,7 +61,9 @@ fn hide_parameters(mut rest: &str, input: &ObservedState) -> String {
     };
     let mut shown = String::new();
     while let Some((position, len)) = next_start(rest) {
-        let is_name = |c: char| c.is_ascii_alphanumeric() || "_.-".contains(c);
+        let is_encoded = rest[position..].starts_with('%');
+        let is_name =
+            |c: char| c.is_ascii_alphanumeric() || "_.-[]".contains(c) || (c == '%' && !is_encoded);
         let after_name = rest[position + len..].trim_start_matches(is_name);
         let value = (after_name.strip_prefix('=')).or_else(|| after_name.strip_prefix("%3D"));
         let tail = value.map_or(after_name, |it| it.trim_start_matches(['"', '\'']));
@@ -70,7 +72,13 @@ fn hide_parameters(mut rest: &str, input: &ObservedState) -> String {
             .split(|c: char| c.is_whitespace() || "\"'<>".contains(c))
             .next();
         let word = word.filter(|_| value.is_some()).unwrap_or_default();
-        let word = next_start(word).map_or(word, |(end, _)| &word[..end]);
+        let separators = if is_encoded {
+            &["%26"][..]
+        } else {
+            &["&", r"\u0026"]
+        };
+        let end = separators.iter().filter_map(|it| word.find(it)).min();
+        let word = &word[..end.unwrap_or(word.len())];
         let word = word.trim_end_matches([':', ',', '.', ';', ')', '\\']);
         let is_shown = word.is_empty() || names_object(word, input);
         shown += if is_shown { word } else { REDACTED };
@@ -79,10 +87,11 @@ fn hide_parameters(mut rest: &str, input: &ObservedState) -> String {
     shown + rest
 }
 
-/// Returns whether a long run has as many capital letters as a key does, and a path does not.
+/// Returns whether a long run has more capital letters and fewer slashes than a path does.
 fn looks_like_base64(run: &str) -> bool {
     let count = |class: fn(&u8) -> bool| run.bytes().filter(class).count();
     run.len() >= 2 * MIN_RANDOM_LEN
+        && count(|it| *it == b'/') * 10 < run.len()
         && count(u8::is_ascii_uppercase) * 5 > run.len()
         && count(u8::is_ascii_lowercase) * 5 > run.len()
 }
@@ -139,6 +148,10 @@ mod tests {
             (r#"https://nas/api?account="§"&pw="§" broke"#, "hunter2"),
             ("body account=bob&_sid=§ broke", "i-love-cats"),
             ("bad key § here", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"),
+            (
+                "GET /api?filter[name]=§&user%5Bpw%5D=§ failed",
+                "hunter%26two",
+            ),
             ("session § has expired", "Zq7Xk29fLm4Rt8Vb1Nw6"),
             (
                 "cookie SID=§; was refused",
@@ -173,6 +186,7 @@ mod tests {
             "ControllerPublishVolume: InvalidVolume.NotFound for vol-0a1b2c3d4e5f60718",
             "pvc-0b7d5e2a-91c4-4f3e-8a61-5c2e9d7f1b30 of ebs-csi-node-5d6f7c8b9-x2k4p",
             "/subscriptions/s/resourceGroups/Shop/providers/Microsoft.Compute/disks/data && exit",
+            "/mnt/TANK/K8S/NFS/volumes/postgres/data //FILESRV01/DEPT/Finance/Reports/Archive",
             "ip-10-0-12-34.ec2.internal: x509 ERR_SSL_TLSV1_ALERT_UNKNOWN_CA",
         ] {
             assert_eq!(redact_unnamed(message, &input, false), message);

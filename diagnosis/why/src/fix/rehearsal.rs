@@ -108,6 +108,8 @@ fn initial_state(index: &Index<'_>, subject: &ObjectRef, actions: &[Action]) -> 
         .volumes
         .retain(|it| it.is_bound() || it.claim_ref().is_some());
     slice.volumes.extend(&volumes);
+    let earlier = of_kind(Kind::Pvc).flat_map(|it| index.volumes_naming(it));
+    slice.volumes.extend(earlier);
     slice.volumes.sort_by_key(|it| &it.meta.name);
     slice.volumes.dedup_by_key(|it| &it.meta.name);
     let is_whole = |it: &&Claim| it.is_pending() || index.volume_of(it).is_some();

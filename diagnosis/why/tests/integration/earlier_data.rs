@@ -100,6 +100,16 @@ fn a_choice_between_pvs_for_a_bound_pvc_ends_with_the_next_diagnosis() {
             Some(ManualStep::DiagnoseAgain)
         );
     }
+
+    let uid = released
+        .lines()
+        .find(|it| it.starts_with("      uid: "))
+        .unwrap();
+    let chosen = released
+        .replace(&format!("{uid}\n"), "")
+        .replace("phase: Released", "phase: Available");
+    let fix = &answer(&dump.replacen(released, &chosen, 1), "pvc/wiki").fixes[0];
+    assert_contains(&fix.commands.concat(), r#""volumeName":"pvc-29f7abc4"#);
 }
 
 #[test]
@@ -117,6 +127,49 @@ fn a_limit_range_is_lowered_before_a_pvc_is_recreated_below_its_minimum() {
 }
 
 #[test]
+fn a_rollout_that_changes_a_sub_path_is_reported_until_it_is_undone() {
+    let set = |name: &str, minute: u32, revision: usize, sub_path: &str| {
+        format!(
+            "---\napiVersion: apps/v1\nkind: ReplicaSet\nmetadata: {{name: {name}, namespace: shop, \
+             creationTimestamp: '2027-01-01T00:0{minute}:00Z', \
+             annotations: {{deployment.kubernetes.io/revision: '{revision}'}}, \
+             ownerReferences: [{{kind: Deployment, name: web, controller: true}}]}}\n\
+             spec: {{template: {{spec: {}}}}}\nstatus: {{replicas: 0}}\n",
+            pod_spec(sub_path)
+        )
+    };
+    // Each revision has the minute at which its ReplicaSet was created, and its subPath.
+    let resolution = |revisions: &[(u32, &str)]| {
+        let sets = revisions.iter().enumerate();
+        let sets =
+            sets.map(|(at, (minute, path))| set(&format!("web-{minute}"), *minute, at + 1, path));
+        let (minute, path) = revisions.last().unwrap();
+        let pod = format!(
+            "---\napiVersion: v1\nkind: Pod\nmetadata: {{name: web-a, namespace: shop, \
+             creationTimestamp: '2027-01-01T00:09:00Z', \
+             ownerReferences: [{{kind: ReplicaSet, name: web-{minute}, controller: true}}]}}\n\
+             spec: {}\nstatus: {{phase: Running, containerStatuses: [{{ready: true, state: {{running: {{}}}}}}]}}\n",
+            pod_spec(path)
+        );
+        answer(&(String::from_iter(sets) + &pod), "pod/web-a").resolution
+    };
+    assert_eq!(resolution(&[(1, "a"), (2, "a")]), Resolution::Healthy);
+    assert_eq!(resolution(&[(1, "a"), (2, "b")]), Resolution::Unknown);
+    assert_eq!(
+        resolution(&[(1, "a"), (2, "b"), (3, "b")]),
+        Resolution::Unknown
+    );
+    assert_eq!(resolution(&[(2, "b"), (1, "a")]), Resolution::Healthy);
+}
+
+fn pod_spec(sub_path: &str) -> String {
+    format!(
+        "{{nodeName: a, volumes: [{{name: v, nfs: {{server: nas, path: /}}}}], containers: \
+         [{{name: app, volumeMounts: [{{name: v, mountPath: /data, subPath: {sub_path}}}]}}]}}"
+    )
+}
+
+#[test]
 fn only_the_systems_own_directories_are_not_data() {
     let dump = recorded_dump("host-path-node-lost-its-label");
     let looks_for = |path: &str| {
@@ -126,16 +179,13 @@ fn only_the_systems_own_directories_are_not_data() {
     for path in [
         "/etc/pihole",
         "/tmp/photos",
+        "/run/media/usb",
+        "/usr/share/elasticsearch/data",
         "/var/lib/docker/volumes/db/_data",
     ] {
         assert!(looks_for(path), "{path}");
     }
-    for path in [
-        "/etc/localtime",
-        "/tmp",
-        "/var/log/pods",
-        "/run/docker.sock",
-    ] {
+    for path in ["/etc/localtime", "/tmp", "/var/log/pods", "/run/dbus"] {
         assert!(!looks_for(path), "{path}");
     }
 }

@@ -4,40 +4,47 @@ use std::path::Path;
 
 /// The directories of a node that belong to its operating system or to Kubernetes, with all that is
 /// in them. A pod that mounts one wants that of whichever node it runs on.
-const SYSTEM_TREES: [&str; 20] = [
+const SYSTEM_TREES: &[&str] = &[
     "/dev",
     "/etc/cni",
+    "/etc/hosts",
     "/etc/iscsi",
     "/etc/kubernetes",
     "/etc/localtime",
     "/etc/machine-id",
+    "/etc/os-release",
     "/etc/pki",
+    "/etc/resolv.conf",
     "/etc/ssl",
     "/etc/timezone",
     "/lib",
     "/opt/cni",
     "/proc",
-    "/run/containerd",
+    "/run",
     "/sys",
+    "/tmp/.X11-unix",
     "/usr/bin",
     "/usr/lib",
-    "/usr/share",
+    "/usr/share/ca-certificates",
+    "/usr/share/zoneinfo",
     "/var/lib/kubelet",
     "/var/log",
     "/var/run",
 ];
 
 /// Such directories in which people also keep the data of applications.
-const SYSTEM_DIRECTORIES: [&str; 8] = [
+const SYSTEM_DIRECTORIES: [&str; 7] = [
     "/",
     "/etc",
-    "/run",
     "/tmp",
     "/var/lib/containerd",
     "/var/lib/docker",
     "/var/lib/docker/containers",
     "/var/tmp",
 ];
+
+/// Where disks are mounted within those.
+const MOUNT_POINTS: [&str; 2] = ["/run/desktop", "/run/media"];
 
 /// An entry of `volumeMounts` that does not only hold configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,6 +97,7 @@ impl MountSource {
                 .iter()
                 .any(|it| directory == Path::new(it))
             || SYSTEM_TREES.iter().any(|it| directory.starts_with(it));
-        (!is_system).then(|| MountSource::HostPath(path.into()))
+        let is_disk = MOUNT_POINTS.iter().any(|it| directory.starts_with(it));
+        (is_disk || !is_system).then(|| MountSource::HostPath(path.into()))
     }
 }
