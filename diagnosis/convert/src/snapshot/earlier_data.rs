@@ -44,7 +44,7 @@ impl<'s> UnusedVolumes<'s> {
         let mut unused = UnusedVolumes::default();
         let shows_users = observed.lists(Kind::Pod)
             && (observed.lists(Kind::StatefulSet) || observed.lists(Kind::Deployment));
-        // A read of one namespace has no PVCs of the others, but it has their PVs.
+        // A dump of one namespace has no PVCs of the others, but it has their PVs.
         let bound = observed.volumes.iter().filter(|it| it.is_bound());
         let bound = LazyCell::new(|| HashSet::<_>::from_iter(bound.filter_map(Volume::claim_ref)));
         for volume in observed.volumes.iter() {
@@ -74,7 +74,9 @@ impl<'s> UnusedVolumes<'s> {
             let mut workloads = tables.into_iter().flat_map(|it| it.in_namespace(namespace));
             let exists_again = is_unbound(volume)
                 && (claim().is_some_and(|it| it.status.is_some())
-                    || bound.contains(&(namespace, name)));
+                    || bound.contains(&(namespace, name))
+                    || text(&volume.claim)
+                        .is_some_and(|it| observed.claims_outside_scope.contains(it)));
             if exists_again
                 || workloads.any(|it| it.creates_claim(name) || it.template.mounts(name))
             {

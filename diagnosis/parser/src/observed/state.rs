@@ -104,6 +104,8 @@ pub struct ObservedState {
     pub scope: Option<String>,
     /// Whether a single-node PV in `scope` shares its disk with a PV that was left out.
     pub shares_disk_outside_scope: bool,
+    /// The PVCs of the PVs that were left out, as `NAMESPACE/NAME`.
+    pub claims_outside_scope: HashSet<String>,
     /// The kind and name of the object in the last row, if the input ends with a table. The rows
     /// after it may have been cut off.
     pub last_row: Option<(Kind, String)>,

@@ -129,6 +129,7 @@ impl ObservedState {
                 insert_copy(&mut observed.volumes, volume);
             } else {
                 outside.extend(volume.disk());
+                (observed.claims_outside_scope).extend(text(&volume.claim).map(String::from));
             }
         }
         observed.shares_disk_outside_scope = (observed.volumes.iter())

@@ -1,8 +1,10 @@
 //! Tests that the first fix gives a pod its data, and that a first install is not taken to have any.
 
 use crate::support::{assert_commands, assert_contains, instructions, recorded_dump, warnings};
+use serde_json::json;
 use tsunagu_i18n::Lang;
-use tsunagu_parser::read;
+use tsunagu_parser::observed::Kind;
+use tsunagu_parser::{ObservedState, Resource, read};
 use tsunagu_why::{LocalizedDiagnostic, ManualStep, Resolution, diagnose_objects};
 
 fn answer(input: &str, object: &str) -> LocalizedDiagnostic {
@@ -79,6 +81,35 @@ fn a_running_pod_is_doubted_only_for_a_recent_namesake() {
         spec: {jobTemplate: {spec: {template: {spec: {volumes: \
         [{name: v, persistentVolumeClaim: {claimName: docs}}]}}}}}\nstatus: {}\n";
     assert_eq!(resolution(&(moved + cron_job)), Resolution::Unknown);
+}
+
+#[test]
+fn a_read_of_one_namespace_knows_that_a_namesake_is_still_installed() {
+    let volume = |name: &str, phase: &str| {
+        let spec = json!({"claimRef": {"namespace": "shop", "name": "docs"}});
+        json!({"kind": "PersistentVolume", "metadata": {"name": name}, "spec": spec, "status": {"phase": phase}})
+    };
+    let claim = json!({
+        "kind": "PersistentVolumeClaim",
+        "metadata": {"name": "docs", "namespace": "blog"},
+        "spec": {"storageClassName": "missing"},
+        "status": {"phase": "Pending"},
+    });
+    let objects = [
+        claim,
+        volume("leftover", "Released"),
+        volume("in-use", "Bound"),
+    ];
+    let is_offered = |count: usize| {
+        let objects = objects[..count].iter();
+        let resources = objects.map(|it| Resource::from_json(&it.to_string()).unwrap());
+        let listed = [Kind::Pvc, Kind::Pv, Kind::StorageClass];
+        let state = ObservedState::from_resources(resources, &listed, Some("blog"), 0);
+        let answers = diagnose_objects(&state, &["pvc/docs"], Lang::En).unwrap();
+        instructions(&answers.items[0].fixes[0]).contains("leftover")
+    };
+    assert!(is_offered(2));
+    assert!(!is_offered(3));
 }
 
 #[test]
