@@ -1519,6 +1519,25 @@ fn a_pod_that_would_not_get_its_data_back_is_not_cleared() {
 }
 
 #[test]
+fn the_replacement_of_an_unscheduled_daemon_pod_is_for_the_same_node() {
+    let prediction = predict(&delete(Kind::Pod, "shop", "agent"), |items| {
+        let container = json!({"resources": {"requests": {"cpu": "1800m"}}});
+        let mut pod = json!({
+            "kind": "Pod",
+            "metadata": {"namespace": "shop", "name": "agent", "ownerReferences": [{"kind": "DaemonSet", "name": "agent"}]},
+            "spec": {"containers": [container]},
+            "status": {"phase": "Pending"},
+        });
+        let set = controller(&pod);
+        let name = json!({"key": "metadata.name", "operator": "In", "values": ["a"]});
+        pod["spec"]["affinity"]["nodeAffinity"][REQUIRED] =
+            json!({"nodeSelectorTerms": [{"matchFields": [name]}]});
+        items.extend([pod, set, node("empty")]);
+    });
+    assert_verdict(prediction, Verdict::ProblemFound, "insufficient resources");
+}
+
+#[test]
 fn a_renamed_or_moved_stateful_set_is_not_cleared_to_start_empty() {
     let renamed = recorded_dump("what-if-renamed-statefulset");
     let claim_ref = "name: data-orders-0\n      namespace: orders";

@@ -36,6 +36,10 @@ impl Index<'_> {
                 term.expressions
                     .push(Requirement::from_label(Label::new(NODE_NAME_FIELD, node)));
             }
+        } else if matches!(pod.controller(), Some((Kind::DaemonSet, _))) {
+            // Only its node affinity says which node an unscheduled pod is for.
+            let affinity = &mut Arc::make_mut(&mut new_pod.constraints.scheduling).node_affinity;
+            affinity.clone_from(&pod.constraints.scheduling.node_affinity);
         }
         new_pod
     }
