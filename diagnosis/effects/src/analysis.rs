@@ -220,10 +220,15 @@ impl<'a, 's> Analysis<'a, 's> {
                 self.unblocked.extend(self.index.users_of(object));
             }
             Kind::Pv => self.involve_volume(&object.name),
-            Kind::Deployment | Kind::StatefulSet => {
-                let lacks_pods = self.manifest(object).is_some_and(|it| it.lacks_pods);
-                self.involve_workload(object).adds_pods |= lacks_pods;
-                self.check_operator(object);
+            Kind::Deployment | Kind::StatefulSet | Kind::ReplicaSet | Kind::Job => {
+                let lacking = self.manifest(object).filter(|it| it.lacks_pods);
+                self.involve_workload(object).adds_pods |= lacking.is_some();
+                for name in lacking.into_iter().flat_map(|it| it.template.claim_names()) {
+                    self.involve_claim(&ObjectRef::new(Kind::Pvc, &object.namespace, name));
+                }
+                if matches!(object.kind, Kind::Deployment | Kind::StatefulSet) {
+                    self.check_operator(object);
+                }
             }
             _ => {}
         }

@@ -110,11 +110,17 @@ impl<'s> Analysis<'_, 's> {
 
     /// Returns a pod that is going to use a bound PVC, or the workload that creates that pod.
     pub(crate) fn next_user(&self, claim: &ObjectRef) -> Option<ObjectRef> {
-        let is_started = |it: &ObjectRef| self.workloads.get(it).is_some_and(|it| it.adds_pods);
+        let started = self.workloads.iter().filter(|(_, state)| state.adds_pods);
+        let mounts = |it: &&ObjectRef| {
+            it.namespace == claim.namespace
+                && self
+                    .manifest(it)
+                    .is_some_and(|it| it.template.mounts(&claim.name))
+        };
         let set = self.template_of(claim).map(|(set, _)| set);
         (self.remaining_user(claim))
             .or(set.filter(|set| !self.is_surplus(set, &claim.name)))
-            .or_else(|| self.template_user(claim).filter(is_started))
+            .or_else(|| started.map(|(it, _)| it).find(mounts).cloned())
     }
 
     /// Returns a pod that uses a PVC and stays, or is replaced.

@@ -84,6 +84,15 @@ fn a_running_pod_is_doubted_only_for_a_recent_namesake() {
 }
 
 #[test]
+fn a_quota_is_not_raised_for_a_pod_that_would_start_on_an_empty_volume() {
+    let dump = recorded_dump("quota-refuses-pod-after-reinstall");
+    let fixes = answer(&dump, "deploy/worker").fixes;
+    assert_contains(&fixes[0].commands.concat(), r#""volumeName":"pvc-060f87f2"#);
+    assert_contains(&fixes[1].description, "quota");
+    assert_contains(&fixes[1].strands.concat(), "pvc-060f87f2");
+}
+
+#[test]
 fn a_read_of_one_namespace_knows_that_a_namesake_is_still_installed() {
     let volume = |name: &str, phase: &str| {
         let spec = json!({"claimRef": {"namespace": "shop", "name": "docs"}});
