@@ -197,7 +197,8 @@ fn a_healthy_neighbor_changes_neither_a_diagnosis_nor_a_verdict() {
             let action = Action::Drain("node-a".into(), DrainOptions::default());
             what_if(&read(&session(outputs)), &action, Lang::En).ok()
         };
-        let Some(prediction) = drain(&[&text]) else {
+        // The neighbor goes next to a pod of the dump.
+        let Some(prediction) = drain(&[&text]).filter(|it| !it.namespaces.is_empty()) else {
             continue;
         };
         let other = neighbor(&prediction.namespaces[0], "node-b");
