@@ -44,6 +44,15 @@ pub(super) fn read(cluster: &Cluster<'_>) -> Result<Vec<Value>> {
     Ok(items)
 }
 
+/// Returns the input for `tsunagu`. A dump without pods starts with its command, because nothing
+/// else shows that they were not left out, and `what-if` would make no prediction.
+pub(super) fn to_input(items: &[Value]) -> String {
+    const COMMAND: &str = "$ kubectl get po,pvc,pv,no,volumeattachments,sc,csinodes,csidrivers,\
+                           deploy,rs,sts,ds,jobs,cj,pdb,quota,limits,hpa,events -A -o json\n";
+    let has_pods = items.iter().any(|item| item["kind"] == "Pod");
+    if has_pods { "" } else { COMMAND }.to_owned() + &to_json(items)
+}
+
 pub(super) fn to_json(items: &[Value]) -> String {
     format!(
         "{:#}\n",

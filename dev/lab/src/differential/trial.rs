@@ -187,7 +187,7 @@ impl<'a> Trial<'a> {
         file: &str,
         items: &[Value],
     ) -> Result<Option<(i32, T)>> {
-        fs::write(self.directory.join(file), dump::to_json(items))?;
+        fs::write(self.directory.join(file), dump::to_input(items))?;
         self.cluster.log(format!("$ tsunagu {arguments} {file}"));
         let output = Command::new(self.binary)
             .args(arguments.split_whitespace())
