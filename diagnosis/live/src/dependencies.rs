@@ -306,6 +306,8 @@ impl Reader<'_> {
         // kinds are listed. So are the nodes, because a replacement pod can be scheduled to any of
         // them.
         queries.list([Pod, Pvc, Node, CsiNode, VolumeAttachment]);
+        // A fix can also start a neighbor, whose earlier data may be on any PV.
+        queries.list([Pv]);
         queries.list([StorageClass, CsiDriver, ResourceQuota, LimitRange]);
         queries.list([DisruptionBudget, Autoscaler, CronJob]);
         // These events show when a node failed, and whether a driver is failing.
@@ -332,7 +334,7 @@ impl Reader<'_> {
         }
         // The diagnosis treats an object as missing only if its whole kind was listed, so list the
         // kinds for which a request by name found nothing.
-        let named_kinds = Kind::WORKLOADS.into_iter().chain([Pv]);
+        let named_kinds = Kind::WORKLOADS.into_iter();
         queries.list(named_kinds.filter(|kind| self.has_missing(*kind)));
         queries
     }
