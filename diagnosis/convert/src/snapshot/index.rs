@@ -24,7 +24,7 @@ use tsunagu_parser::observed::{
 pub struct Index<'s> {
     /// The indexed state.
     pub observed: &'s ObservedState,
-    /// The pods that mount each PVC, by PVC name.
+    /// The pods that mount each PVC, by PVC name and sorted by namespace.
     consumers: HashMap<&'s str, Vec<&'s Pod>>,
     /// The pods that have not terminated, by workload.
     replicas: HashMap<WorkloadKey<'s>, Vec<&'s Pod>>,
@@ -216,6 +216,9 @@ impl<'s> Index<'s> {
                     .push(pod);
             }
         }
+        for pods in self.consumers.values_mut() {
+            pods.sort_by_key(|pod| &pod.meta.namespace);
+        }
     }
 
     /// Indexes the ReplicaSets by Deployment.
@@ -264,10 +267,17 @@ impl<'s> Index<'s> {
         namespace: &'a str,
         claim: &str,
     ) -> impl Iterator<Item = &'s Pod> + use<'a, 's> {
-        let pods = self.consumers.get(claim).into_iter().flatten().copied();
-        pods.filter(move |pod| {
-            namespace.is_empty() || pod.meta.namespace.is_empty() || pod.meta.namespace == namespace
-        })
+        // Thousands of namespaces can have a PVC of the same name.
+        let pods = self.consumers.get(claim).map_or(&[][..], Vec::as_slice);
+        let within = |namespace: &str| {
+            let rest = &pods[pods.partition_point(|pod| *pod.meta.namespace < *namespace)..];
+            &rest[..rest.partition_point(|pod| pod.meta.namespace == namespace)]
+        };
+        let lists = match namespace {
+            "" => [pods, &[]],
+            _ => [within(namespace), within("")],
+        };
+        lists.into_iter().flatten().copied()
     }
 
     /// Returns the pods on a node that have not terminated.
