@@ -3,6 +3,7 @@
 use super::meta::{Meta, Object};
 use std::collections::{BTreeMap, HashMap};
 use std::fmt;
+use std::sync::OnceLock;
 
 /// The objects of one kind, indexed by name.
 ///
@@ -12,6 +13,8 @@ use std::fmt;
 pub struct Table<T> {
     objects: Vec<T>,
     by_name: HashMap<String, SameName>,
+    /// The indices of the objects, by namespace. [`Table::objects_mut`] discards them.
+    by_namespace: OnceLock<HashMap<String, Vec<usize>>>,
 }
 
 /// The indices of the objects that share a name. Only the first can have an unknown namespace: such
@@ -34,7 +37,16 @@ impl<T> Default for Table<T> {
         Table {
             objects: Vec::new(),
             by_name: HashMap::new(),
+            by_namespace: OnceLock::new(),
         }
+    }
+}
+
+impl<T> Table<T> {
+    /// Returns the objects for a change, which may give one its namespace.
+    fn objects_mut(&mut self) -> &mut Vec<T> {
+        self.by_namespace.take();
+        &mut self.objects
     }
 }
 
@@ -48,14 +60,14 @@ impl<T> std::ops::Index<usize> for Table<T> {
 
 impl<T> std::ops::IndexMut<usize> for Table<T> {
     fn index_mut(&mut self, index: usize) -> &mut T {
-        &mut self.objects[index]
+        &mut self.objects_mut()[index]
     }
 }
 
 impl<T: Object> Table<T> {
     /// Iterates mutably, in input order. Names and known namespaces must not be changed.
     pub fn iter_mut(&mut self) -> std::slice::IterMut<'_, T> {
-        self.objects.iter_mut()
+        self.objects_mut().iter_mut()
     }
 
     /// Returns the index of the first object with this name.
@@ -70,9 +82,16 @@ impl<T: Object> Table<T> {
 
     /// The objects whose namespace is exactly `namespace`.
     pub fn in_namespace(&self, namespace: &str) -> impl Iterator<Item = &T> {
-        self.objects
-            .iter()
-            .filter(move |object| object.meta().namespace == namespace)
+        let by_namespace = self.by_namespace.get_or_init(|| {
+            let mut indices = HashMap::<_, Vec<_>>::new();
+            for (index, object) in self.iter().enumerate() {
+                let namespace = object.meta().namespace.clone();
+                indices.entry(namespace).or_default().push(index);
+            }
+            indices
+        });
+        let indices = by_namespace.get(namespace).into_iter().flatten();
+        indices.map(|index| &self[*index])
     }
 
     /// Returns whether the table is empty.
@@ -98,8 +117,7 @@ impl<T: Object> Table<T> {
 
     /// Returns the object with this name for modification.
     pub fn get_mut(&mut self, namespace: &str, name: &str) -> Option<&mut T> {
-        self.find(namespace, name)
-            .map(|index| &mut self.objects[index])
+        self.find(namespace, name).map(|index| &mut self[index])
     }
 
     /// Returns the index of an object, preferring an exact match of the namespace.
@@ -112,7 +130,7 @@ impl<T: Object> Table<T> {
     /// Adds an object, or replaces the one with a matching namespace and name. Returns its index.
     pub fn insert(&mut self, object: T) -> u32 {
         let index = self.find_or_insert(&object.meta().namespace, &object.meta().name, 0);
-        self.objects[index] = object;
+        self[index] = object;
         index as u32
     }
 
@@ -145,7 +163,7 @@ impl<T: Object> Table<T> {
             ..Meta::default()
         };
         let index = self.objects.len();
-        self.objects.push(object);
+        self.objects_mut().push(object);
         if let Some(same_name) = self.by_name.get_mut(name) {
             same_name.others.insert(namespace.into(), index);
         } else {
@@ -162,7 +180,7 @@ impl<T: Object> Table<T> {
     /// record for a new object. If the object's namespace was unknown, it is set to `namespace`.
     pub fn entry(&mut self, namespace: &str, name: &str, line: u32) -> &mut T {
         let index = self.find_or_insert(namespace, name, line);
-        let object = &mut self.objects[index];
+        let object = &mut self[index];
         if object.meta().namespace.is_empty() {
             object.meta_mut().namespace = namespace.into();
         }
@@ -171,7 +189,7 @@ impl<T: Object> Table<T> {
 
     /// Computes the ages of the creation and deletion timestamps.
     pub(crate) fn resolve_ages(&mut self, now: Option<i64>, uncertainty: Option<u64>) {
-        for object in &mut self.objects {
+        for object in self.iter_mut() {
             let meta = object.meta_mut();
             meta.creation_timestamp.resolve_age(now, uncertainty);
             if let Some(deleted) = &mut meta.deletion_requested_at {

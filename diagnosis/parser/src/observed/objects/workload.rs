@@ -220,8 +220,8 @@ impl Workload {
     /// `volumeClaimTemplates`.
     pub fn creates_claim(&self, claim: &str) -> bool {
         self.claim_templates.iter().any(|template| {
-            let ordinal =
-                claim.strip_prefix(&format!("{}-{}-", template.meta.name, self.meta.name));
+            let prefix = [&template.meta.name, "-", &self.meta.name, "-"];
+            let ordinal = prefix.into_iter().try_fold(claim, str::strip_prefix);
             ordinal.is_some_and(|ordinal| ordinal.parse::<u32>().is_ok())
         })
     }
