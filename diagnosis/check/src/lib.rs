@@ -160,7 +160,8 @@ impl<'a> Checker<'a> {
                 .as_ref()
                 .is_some_and(|name| is_invalid("PersistentVolumeClaim", name))
         });
-        let mut mistakes = lint::mistakes(&current, &all, &bindings, self);
+        let installed = previous.as_deref().unwrap_or_default();
+        let mut mistakes = lint::mistakes([installed, &current], &all, &bindings, self);
         lint::remove_duplicates(&mut mistakes, &mut report.findings);
         let mut upgrade_gaps = coverage::upgrade_gaps(&all, self.environment.is_assumed);
         upgrade_gaps.retain(|gap| {

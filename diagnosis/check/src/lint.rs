@@ -1,9 +1,10 @@
 //! Finds the mistakes that the simulation cannot show, because the model has no containers and no
 //! schema. Most of them leave every pod running, and lose data silently.
 
+mod abandoned;
 mod database;
 mod schema;
-mod upgrade;
+mod version_labels;
 mod volumes;
 
 use crate::Checker;
@@ -88,10 +89,10 @@ impl<'m> Mistake<'m> {
     }
 }
 
-/// Returns the mistakes in an application. `all` has the simulated objects of `manifests`, and
-/// `bindings` has each workload that uses a PV of the input, with that PV.
+/// Returns the mistakes in an application. `all` has the simulated objects of `installed` and
+/// `manifests`, and `bindings` has each workload that uses a PV of the input, with that PV.
 pub(crate) fn mistakes<'m>(
-    manifests: &'m [Manifest],
+    [installed, manifests]: [&'m [Manifest]; 2],
     all: &Group<'m>,
     bindings: &[(&'m Manifest, &'m Manifest)],
     Checker {
@@ -122,7 +123,7 @@ pub(crate) fn mistakes<'m>(
             mistakes.extend(database::mistakes(workload, manifests, is_new_disk));
         }
         mistakes.extend(volumes::duplicate_claim(workload));
-        mistakes.extend(upgrade::version_labels(workload));
+        mistakes.extend(version_labels::in_templates(workload));
     }
     mistakes.extend(volumes::misspelled_claims(
         manifests,
@@ -132,7 +133,7 @@ pub(crate) fn mistakes<'m>(
     if environment.is_assumed || cluster.nodes.iter().count() > 1 {
         mistakes.extend(volumes::unpinned_host_paths(bindings));
     }
-    mistakes.extend(upgrade::abandoned_data(all));
+    mistakes.extend(abandoned::mistakes([installed, manifests], all, bindings));
     // Each of these mistakes leaves a PVC unused, and explains why.
     let explains_it = |mistake: &Mistake<'_>| {
         use CheckRule::*;

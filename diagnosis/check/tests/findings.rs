@@ -488,6 +488,106 @@ fn an_upgrade_that_looks_for_the_data_in_another_directory_abandons_it() {
 }
 
 #[test]
+fn every_kind_of_workload_can_abandon_its_data() {
+    let release = |kind: &str, sub_path: &str| {
+        let mut web = deployment("web", "data").with("/kind", kind);
+        container(&mut web)["volumeMounts"][0]["subPath"] = sub_path.into();
+        let template = web["spec"]["template"].clone();
+        let web = match kind {
+            "CronJob" => web.with("/apiVersion", "batch/v1").with(
+                "/spec",
+                json!({"schedule": "@daily", "jobTemplate": {"spec": {"template": template}}}),
+            ),
+            _ => web,
+        };
+        [claim("data"), web]
+    };
+    for kind in ["CronJob", "DaemonSet"] {
+        let abandoned = |sub_path| abandoned(&release(kind, "a"), &release(kind, sub_path)).len();
+        assert_eq!([abandoned("a"), abandoned("b")], [0, 1], "{kind}");
+    }
+}
+
+/// Returns the `pvc-abandoned` findings of an upgrade.
+fn abandoned(previous: &[Value], release: &[Value]) -> Vec<Finding> {
+    let mut findings = Input::of(release).upgrading(previous).findings();
+    findings.retain(|it| it.rule == CheckRule::PvcAbandoned);
+    findings
+}
+
+/// Returns a workload whose first container also mounts a volume with this source.
+fn with_mount(mut workload: Value, path: &str, source: Value) -> Value {
+    let volumes = &mut workload["spec"]["template"]["spec"]["volumes"];
+    (volumes.as_array_mut().unwrap()).push(source.with("/name", "more"));
+    let mounts = container(&mut workload)["volumeMounts"].as_array_mut();
+    (mounts.unwrap()).push(json!({"name": "more", "mountPath": path}));
+    workload
+}
+
+#[test]
+fn a_new_mount_hides_the_data_below_it() {
+    let web = recreate_deployment("web", "data");
+    let release = |path| {
+        [
+            claim("data"),
+            with_mount(web.clone(), path, json!({"emptyDir": {}})),
+        ]
+    };
+    let previous = [claim("data"), web.clone()];
+    let findings = abandoned(&previous, &release("/data/uploads"));
+    assert_eq!(
+        findings[0].assumption.as_deref(),
+        Some("/data/uploads has data that is still needed.")
+    );
+    assert!(abandoned(&previous, &release("/database")).is_empty());
+    assert!(abandoned(&release("/data/tmp"), &release("/data/tmp")).is_empty());
+}
+
+#[test]
+fn a_database_needs_its_data_in_its_data_directory() {
+    let release = |image: &str, path: &str, directory: Option<&str>| {
+        let mut db = recreate_deployment("db", "data");
+        container(&mut db)["image"] = image.into();
+        container(&mut db)["volumeMounts"][0]["mountPath"] = path.into();
+        container(&mut db)["envFrom"] = json!([{"configMapRef": {"name": "db"}}]);
+        let settings = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "db"}});
+        let data = directory.map_or(json!({}), |it| json!({"PGDATA": it}));
+        [claim("data"), db, settings.with("/data", data)]
+    };
+    let previous = release("postgres:17", "/pg", Some("/pg/a"));
+    let findings = abandoned(&previous, &release("postgres:17", "/pg", Some("/pg/b")));
+    assert_eq!(
+        findings[0].message,
+        "After the upgrade, Deployment db does not find its earlier data at /pg/b"
+    );
+    assert!(abandoned(&previous, &release("postgres:17", "/srv", Some("/srv/a"))).is_empty());
+
+    let major = |image| release(image, "/var/lib/postgresql", None);
+    let count = |image| abandoned(&major("postgres:18.1"), &major(image)).len();
+    assert_eq!([count("postgres:18.2"), count("postgres:19.1")], [0, 1]);
+}
+
+#[test]
+fn the_files_of_a_host_path_stay_on_their_node() {
+    let release = |source: Value, selector: Value| {
+        let web = with_mount(recreate_deployment("web", "data"), "/files", source);
+        [
+            claim("data"),
+            web.with("/spec/template/spec/nodeSelector", selector),
+        ]
+    };
+    let count = |source: Value, selector| {
+        let previous = release(source.clone(), json!({"disk": "a"}));
+        abandoned(&previous, &release(source, selector)).len()
+    };
+    let host_path = || json!({"hostPath": {"path": "/srv/files"}});
+    assert_eq!(count(host_path(), json!({"disk": "b"})), 1);
+    assert_eq!(count(host_path(), json!({})), 1);
+    assert_eq!(count(host_path(), json!({"disk": "a", "rack": "1"})), 0);
+    assert_eq!(count(json!({"emptyDir": {}}), json!({"disk": "b"})), 0);
+}
+
+#[test]
 fn an_inline_share_is_known_by_its_address() {
     let release = |volume: &str, path: &str| {
         let mut web = recreate_deployment("web", "data");

@@ -91,20 +91,26 @@ pub struct NamedSpec<'a> {
     pub spec: &'a Pod,
     /// The name of the pod.
     pub name: &'a str,
+    /// The data directory of each container for which that is known, by the container's name.
+    pub directories: &'a [(&'a str, PathBuf)],
 }
 
-/// A mount whose data the next version of a pod does not find at the same path.
+/// Data that the next version of a pod does not find.
 #[derive(Clone, Debug)]
 pub struct Relocation<'a> {
     /// The mount of the old pod.
     pub old: &'a Mount,
-    /// The mount of the new pod that has the path instead, if any.
+    /// Where the old container has the data, at or below that mount.
+    pub old_path: PathBuf,
+    /// Where the new container looks for it. That differs only if its data directory does.
+    pub new_path: PathBuf,
+    /// The mount of the new pod that has `new_path`, if any.
     pub new: Option<&'a Mount>,
     /// `Unknown` if the new pod can reach the data under another path, and otherwise `Different`.
     pub comparison: Comparison,
 }
 
-impl NamedSpec<'_> {
+impl<'a> NamedSpec<'a> {
     /// Returns the name of the PVC behind one of its mounts.
     #[must_use]
     pub fn claim_of(self, mount: &Mount) -> Option<String> {
@@ -131,44 +137,93 @@ impl NamedSpec<'_> {
             .collect();
         Some(Location { storage, path })
     }
+
+    /// Returns the directory that a mount shows at `path`, which is a path of its container.
+    fn location_at(self, mount: &Mount, path: &Path) -> Option<Location> {
+        let mut location = self.location(mount)?;
+        location.path.push(path.strip_prefix(&mount.path).ok()?);
+        Some(location)
+    }
+
+    fn mounts_of(self, container: &str) -> impl Iterator<Item = &'a Mount> {
+        (self.spec.mounts.iter()).filter(move |it| it.container == container)
+    }
+
+    fn directory(self, container: &str) -> Option<&'a Path> {
+        let (_, path) = self.directories.iter().find(|(it, _)| *it == container)?;
+        Some(path)
+    }
 }
 
-/// Compares the mounts of two versions of a pod, given the same PVs and the same node.
+/// Returns the innermost of `mounts` that has a path.
+fn covering<'a>(mounts: impl Iterator<Item = &'a Mount>, path: &Path) -> Option<&'a Mount> {
+    let outer = mounts.filter(|it| path.starts_with(&it.path));
+    outer.max_by_key(|it| Path::new(&it.path).iter().count())
+}
+
+/// Returns what `path` becomes if the directory `from` moves to `to`.
+fn rebase(path: &Path, from: &Path, to: &Path) -> Option<PathBuf> {
+    Some(to.iter().chain(path.strip_prefix(from).ok()?).collect())
+}
+
+/// Returns the paths at which a mount may have data, each with the path at which the new pod looks
+/// for that. They are its root or its data directory, and then those that new mounts hide.
+fn data_paths(mount: &Mount, old: NamedSpec<'_>, new: NamedSpec<'_>) -> Vec<(PathBuf, PathBuf)> {
+    let (container, root) = (mount.container.as_str(), Path::new(&mount.path));
+    let is_on_mount = |path: &Path| covering(old.mounts_of(container), path) == Some(mount);
+    let (from, to) = match old.directory(container).zip(new.directory(container)) {
+        Some((from, to)) if is_on_mount(from) => (from, to.to_owned()),
+        Some((from, to)) => (root, rebase(root, from, to).unwrap_or(root.into())),
+        None => (root, root.into()),
+    };
+    let inner = new.mounts_of(container).filter_map(|it| {
+        let path = rebase(it.path.as_ref(), &to, from)?;
+        (path != from && is_on_mount(&path)).then(|| (path, it.path.clone().into()))
+    });
+    [(from.into(), to.clone())]
+        .into_iter()
+        .chain(inner)
+        .collect()
+}
+
+/// Compares the mounts of two versions of a pod, given the same PVs and the same node. Returns at
+/// most one relocation for each old mount.
 #[must_use]
 pub fn relocations<'a>(old: NamedSpec<'a>, new: NamedSpec<'a>) -> Vec<Relocation<'a>> {
-    let is_old = |name: &str| old.spec.mounts.iter().any(|it| it.container == name);
-    let has_new_container = new.spec.mounts.iter().any(|it| !is_old(&it.container));
-    let relocate = |mount: &'a Mount| {
-        // The files of a read-only `hostPath` or share are not the pod's own.
-        let is_own = mount.is_writable || old.claim_of(mount).is_some();
-        let data = old.location(mount).filter(|_| is_own)?;
-        let is_kept = (new.spec.mounts.iter()).any(|it| it.container == mount.container);
+    let is_new = |it: &Mount| old.mounts_of(&it.container).next().is_none();
+    let has_new_container = new.spec.mounts.iter().any(is_new);
+    let relocate = |mount: &'a Mount, (old_path, new_path): (PathBuf, PathBuf)| {
+        let data = old.location_at(mount, &old_path)?;
+        let is_kept = new.mounts_of(&mount.container).next().is_some();
         let others = new.spec.mounts.iter();
         let others = others.filter(|it| !is_kept || it.container == mount.container);
-        let path = Path::new(&mount.path);
-        let covering = others.filter(|it| path.starts_with(&it.path));
-        let covering = covering.max_by_key(|it| it.path.len());
-        let gets = covering.and_then(|it| {
-            let mut location = new.location(it)?;
-            location.path.push(path.strip_prefix(&it.path).ok()?);
-            Some(Place::At(location))
-        });
+        let covering = covering(others, &new_path);
+        let gets = covering.and_then(|it| new.location_at(it, &new_path));
         let is_reachable = (new.spec.mounts.iter().filter_map(|it| new.location(it)))
             .any(|it| it.storage == data.storage && data.path.starts_with(&it.path));
-        let comparison = match Comparison::of(&Place::At(data), &gets.unwrap_or(Place::Nowhere)) {
-            Comparison::Same => return None,
-            // A container that was removed needs no data, as long as the others have it.
-            _ if is_reachable && !is_kept && !has_new_container && covering.is_none() => {
-                return None;
-            }
-            _ if is_reachable => Comparison::Unknown,
-            different => different,
-        };
+        let comparison =
+            match Comparison::of(&Place::At(data), &gets.map_or(Place::Nowhere, Place::At)) {
+                Comparison::Same => return None,
+                // A container that was removed needs no data, as long as the others have it.
+                _ if is_reachable && !is_kept && !has_new_container && covering.is_none() => {
+                    return None;
+                }
+                _ if is_reachable => Comparison::Unknown,
+                different => different,
+            };
         Some(Relocation {
             old: mount,
+            old_path,
+            new_path,
             new: covering,
             comparison,
         })
     };
-    old.spec.mounts.iter().filter_map(relocate).collect()
+    // The files of a read-only `hostPath` or share are not the pod's own.
+    let own = (old.spec.mounts.iter()).filter(|it| it.is_writable || old.claim_of(it).is_some());
+    let first = own.filter_map(|mount| {
+        let mut paths = data_paths(mount, old, new).into_iter();
+        paths.find_map(|it| relocate(mount, it))
+    });
+    first.collect()
 }

@@ -236,6 +236,7 @@ impl<'s> Analysis<'_, 's> {
         let [old, new] = [previous, start.spec].map(|spec| NamedSpec {
             spec,
             name: current.name(),
+            directories: &[],
         });
         let owner = self.input.controller_of(current);
         let is_dropped = |name: &str| {
@@ -253,7 +254,7 @@ impl<'s> Analysis<'_, 's> {
         }
         for moved in relocations(old, new) {
             if !old.claim_of(moved.old).is_some_and(|it| is_dropped(&it)) {
-                let data = Data::Directory(moved.old.path.clone());
+                let data = Data::Directory(moved.old_path.display().to_string());
                 self.note(start.object.clone(), data, moved.comparison);
             }
         }
@@ -327,7 +328,12 @@ impl<'s> Analysis<'_, 's> {
     /// affinity keeps the pod near it.
     fn unpinned_volume(&self, pod: &'s Pod, mount: &Mount) -> Option<&'s Volume> {
         let name = pod.name();
-        let claim = NamedSpec { spec: pod, name }.claim_of(mount)?;
+        let claim = NamedSpec {
+            spec: pod,
+            name,
+            directories: &[],
+        }
+        .claim_of(mount)?;
         let claim = ObjectRef::new(Kind::Pvc, &pod.meta.namespace, &claim);
         let bound = claim
             .find(&self.input.claims)

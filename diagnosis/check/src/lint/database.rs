@@ -5,7 +5,7 @@ use super::Mistake;
 use crate::explain::describe;
 use crate::fix;
 use crate::report::{Certainty, CheckRule, Step};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use tsunagu_convert::manifests::{group, mounts};
 use tsunagu_i18n::localized;
 use tsunagu_model::cluster::WorkloadKind;
@@ -93,6 +93,8 @@ struct Server<'m> {
 enum DataLocation {
     /// On this entry of `volumeMounts`.
     Mount(FieldPath),
+    /// Somewhere on this entry of `volumeMounts`, which a configuration file or option mentions.
+    Configured(FieldPath),
     /// In this directory, which is removed with the pod.
     Container(String),
 }
@@ -122,40 +124,60 @@ pub(super) fn mistakes<'m>(
     manifests: &'m [Manifest],
     is_new_disk: impl Fn(&str) -> bool,
 ) -> Vec<Mistake<'m>> {
-    let controller = match &workload.spec {
+    match &workload.spec {
         Spec::Workload(Controller::Job | Controller::CronJob, _) => return Vec::new(),
-        Spec::Workload(controller, spec) if group::has_storage(spec) => controller,
+        Spec::Workload(_, spec) if group::has_storage(spec) => {}
         _ => return Vec::new(),
-    };
-    let mistake = |container: FieldPath| {
-        let image = Image::find(workload.text(&container.join("image"))?)?;
-        let server = Server {
-            workload,
-            container,
-            image,
-            manifests,
-        };
-        // The image may only provide a client or a shell.
-        let program = server.words().next().filter(|word| !word.starts_with('-'));
-        if program.is_some_and(|path| {
-            !server
-                .image
-                .programs
-                .split(',')
-                .any(|name| path.ends_with(name))
-        }) {
-            return None;
-        }
+    }
+    let mistake = |server: Server<'m>| {
         Some(match server.data_location()? {
-            DataLocation::Mount(entry) => [
+            DataLocation::Mount(entry) | DataLocation::Configured(entry) => [
                 server.concurrent_writers(&entry),
                 server.on_volume_root(&entry, &is_new_disk),
             ],
             DataLocation::Container(directory) => [server.data_not_on_volume(&directory), None],
         })
     };
-    let containers = workload.items(controller.template_path().join("spec.containers"));
-    containers.filter_map(mistake).flatten().flatten().collect()
+    let mistakes = servers(workload, manifests).filter_map(mistake);
+    mistakes.flatten().flatten().collect()
+}
+
+/// Returns the name and the data directory of each container that runs a database on a volume.
+pub(super) fn directories<'m>(
+    workload: &'m Manifest,
+    manifests: &'m [Manifest],
+) -> Vec<(&'m str, PathBuf)> {
+    let on_volume = servers(workload, manifests)
+        .filter(|it| matches!(it.data_location(), Some(DataLocation::Mount(_))));
+    Vec::from_iter(on_volume.filter_map(|server| {
+        Some((
+            server.text(&server.container, "name")?,
+            server.directory()?.into(),
+        ))
+    }))
+}
+
+fn servers<'m>(
+    workload: &'m Manifest,
+    manifests: &'m [Manifest],
+) -> impl Iterator<Item = Server<'m>> {
+    let containers = match workload.spec {
+        Spec::Workload(controller, _) => Some(controller.template_path().join("spec.containers")),
+        _ => None,
+    };
+    let containers = containers.into_iter().flat_map(|it| workload.items(it));
+    containers.filter_map(move |container| {
+        let server = Server {
+            workload,
+            image: Image::find(workload.text(&container.join("image"))?)?,
+            container,
+            manifests,
+        };
+        // The image may only provide a client or a shell.
+        let program = server.words().next().filter(|word| !word.starts_with('-'));
+        let mut programs = server.image.programs.split(',');
+        (program.is_none_or(|path| programs.any(|name| path.ends_with(name)))).then_some(server)
+    })
 }
 
 impl<'m> Server<'m> {
@@ -302,16 +324,10 @@ impl<'m> Server<'m> {
                 || mounts::volume_of(self.workload, entry)
                     .is_none_or(|volume| !self.workload.has(&volume.join("emptyDir")))
         };
-        Some(
-            match covering
-                .map(|(_, entry)| entry)
-                .filter(is_durable)
-                .or_else(mentioned)
-            {
-                Some(entry) => DataLocation::Mount(entry),
-                None => DataLocation::Container(directory.into()),
-            },
-        )
+        let covering = covering.map(|(_, entry)| entry).filter(is_durable);
+        let on_volume = covering.map(DataLocation::Mount);
+        let on_volume = on_volume.or_else(|| mentioned().map(DataLocation::Configured));
+        Some(on_volume.unwrap_or_else(|| DataLocation::Container(directory.into())))
     }
 
     /// Describes data in the container, if the server has a PVC that was presumably meant for it.

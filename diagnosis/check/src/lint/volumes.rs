@@ -373,9 +373,19 @@ pub(super) fn unpinned_host_paths<'m>(
 
 /// Returns whether the author of a workload has chosen its nodes by more than their platform.
 fn selects_nodes(workload: &Manifest) -> bool {
-    // A PVC that nothing mounts has no pod that could move.
+    match workload.spec {
+        Spec::Workload(controller, _) if controller != Controller::DaemonSet => {
+            !node_rules(workload).is_empty()
+        }
+        // A PVC that nothing mounts has no pod that could move.
+        _ => true,
+    }
+}
+
+/// Returns the fields that restrict the pods of a workload to some nodes of their platform.
+pub(super) fn node_rules(workload: &Manifest) -> Vec<FieldPath> {
     let Spec::Workload(controller, _) = workload.spec else {
-        return true;
+        return Vec::new();
     };
     let pod = controller.template_path().join("spec");
     let required = |kind| format!("affinity.{kind}.requiredDuringSchedulingIgnoredDuringExecution");
@@ -384,9 +394,17 @@ fn selects_nodes(workload: &Manifest) -> bool {
         required("nodeAffinity"),
         required("podAffinity"),
     ];
+    let fields = fields.iter().map(|it| pod.join(it));
     let is_platform =
         |label: &str| label.ends_with("kubernetes.io/os") || label.ends_with("kubernetes.io/arch");
-    controller == Controller::DaemonSet
-        || fields.iter().any(|field| workload.has(&pod.join(field)))
-        || !workload.keys(&pod.join("nodeSelector")).all(is_platform)
+    let selector = pod.join("nodeSelector");
+    let labels = workload.keys(&selector).filter(|it| !is_platform(it));
+    let labels = labels.map(|it| selector.clone().key(it));
+    labels.chain(fields.filter(|it| workload.has(it))).collect()
+}
+
+/// Returns the `hostPath` of a PV without node affinity.
+pub(super) fn unpinned_path(volume: &Manifest) -> Option<&str> {
+    let path = volume.text(&"spec.hostPath.path".into());
+    path.filter(|_| !volume.has(&"spec.nodeAffinity".into()))
 }
