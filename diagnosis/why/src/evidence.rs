@@ -17,6 +17,7 @@ pub(crate) use pod::{PodLifecycle, infer_owner, may_finish, workload_of};
 pub(crate) use stage::{MODIFY_FAILED, failing_stage, stage_of_reason, words};
 pub(crate) use storage_terms::mentions_storage;
 
+use crate::fix::Returns;
 use std::cell::RefCell;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -87,6 +88,7 @@ pub(crate) struct Evidence<'s> {
     pub(crate) events: BTreeMap<(Kind, &'s str, &'s str), Vec<&'s Event>>,
     /// The workloads whose replica counts are in the input, keyed by kind, namespace and name.
     pub(crate) workloads: BTreeMap<(Kind, &'s str, &'s str), &'s Workload>,
+    pub(crate) returns: Returns,
     /// The whole input, which some catalog rules search for additional patterns.
     surroundings: Surroundings<'static, 's>,
     /// The first input line with each clue that has been looked for, by the text of the clue.
@@ -119,6 +121,7 @@ impl<'s> Evidence<'s> {
 
         let mut evidence = Evidence {
             clue_lines: RefCell::default(),
+            returns: Returns::default(),
             observed,
             workloads,
             index: Index::new(observed),

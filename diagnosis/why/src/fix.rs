@@ -23,10 +23,10 @@ mod simulation;
 mod trial;
 mod volume;
 
-pub(crate) use earlier_data::{question, reserve_for_replica, return_to_earlier_data};
+pub(crate) use earlier_data::{Returns, question, reserve_for_replica};
 pub(crate) use estimate::qualify_recovery;
-pub(crate) use safety::Fix;
-pub(crate) use shown::{CheckedDiagnostic, check_all, check_diagnostics};
+pub(crate) use safety::{Fix, diagnose_again};
+pub(crate) use shown::{CheckedDiagnostic, Purpose, check_all, check_diagnostics};
 pub(crate) use simulation::Simulation;
 pub(crate) use volume::{equal_candidates, recreate_volumes};
 
@@ -184,7 +184,7 @@ impl Candidate {
 }
 
 /// Returns the last instruction of a fix after which the workload may not recover.
-fn diagnose_again(trial: &Trial) -> Option<Text> {
+fn follow_up(trial: &Trial) -> Option<Text> {
     trial.stuck.as_ref()?;
     Some(match trial.ready {
         Eta::Uncertain(..) => localized!(
@@ -534,7 +534,7 @@ impl Context<'_> {
             },
             displaced: displaced.map(ObjectRef::from_object).collect(),
             // A user who deletes the PVC on purpose does not expect its pods to recover.
-            follow_up: diagnose_again(&trial).filter(|_| plan.intent != Intent::FinishDeletion),
+            follow_up: follow_up(&trial).filter(|_| plan.intent != Intent::FinishDeletion),
             ..plan.simulated.unwrap_or_default()
         });
         plan

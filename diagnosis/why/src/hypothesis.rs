@@ -19,7 +19,6 @@ mod provisioning;
 mod question;
 mod scheduling;
 
-pub(crate) use manifests::MAX_PODS;
 pub(crate) use question::Question;
 
 use crate::evidence::{Evidence, KnownError, Subject};

@@ -1,12 +1,13 @@
 //! Turns the fix of a catalog rule into a plan for the objects in the input.
 
-use super::Fix;
 use super::script::{manual_step, original_replicas};
+use super::{Fix, diagnose_again};
 use crate::diagnostic::action::{Action, Advice};
 use crate::diagnostic::known_error::{Placeholders, instruction};
 use crate::diagnostic::plan::PlannedStep;
 use crate::diagnostic::{Diagnostic, LocalizedFix, ManualStep, Plan, RiskKind};
 use crate::evidence::{Source, infer_owner, is_driver_name};
+use crate::text::localized;
 use tsunagu_catalog::{self as catalog, Rule};
 use tsunagu_convert::shell::{is_object_name, save, with_cluster_options};
 use tsunagu_convert::{Index, ObjectRef, VolumeRef, workload_key};
@@ -57,6 +58,38 @@ pub(super) fn follow_rule(
         }
     });
     (plan, alternatives.collect())
+}
+
+/// Returns a plan that deletes the failing pod instead of restarting its workload, for a rollout
+/// that would not reach the pod.
+pub(super) fn without_rollout(mut plan: Plan, subject: &ObjectRef) -> Option<Plan> {
+    let mut steps = plan.steps.iter_mut().filter(|_| subject.kind == Kind::Pod);
+    let step = steps.find(|it| restarted_workload(&it.action).is_some())?;
+    step.action = Action::DeletePod(subject.clone());
+    Some(plan)
+}
+
+/// Returns the workload of an action that is the `kubectl rollout restart` of a rule.
+pub(super) fn restarted_workload(action: &Action) -> Option<&ObjectRef> {
+    match &action.advice()?.changes[..] {
+        [Change::Restart(workload)] if workload.kind != Kind::Pod => Some(workload),
+        _ => None,
+    }
+}
+
+/// Returns what takes the place of a rule's fix that fails in the simulation.
+pub(super) fn withheld() -> Plan {
+    let first = localized!(
+        "まだ Pod を停止しないでください。通常の修正をシミュレートすると、Pod が復帰しません。先に、新しい Pod の起動を妨げる問題を解消します。tsunagu what-if delete pod で確認できます。",
+        "Do not stop the pod yet: in a simulation of the usual fix, it does not come back. First resolve what would block a new pod, which tsunagu what-if delete pod shows."
+    );
+    let again = localized!(
+        "もう一度診断すると、このエラーの修正が表示されます。",
+        "Run the diagnosis again, for the fix of this error."
+    );
+    let mut plan = Plan::manual(ManualStep::Other, first);
+    plan.steps.push(diagnose_again(again));
+    plan
 }
 
 impl LocalizedFix {
@@ -164,7 +197,7 @@ impl<'s> Targets<'s> {
             !pod.is_ready() && matches!(pod.controller(), Some((Kind::StatefulSet, _)))
         };
         let name = self.pods.iter().find(is_stuck)?.name();
-        let instruction = crate::text::localized!(
+        let instruction = localized!(
             "Pod テンプレートを変更した場合は、Pod {name} を削除します。StatefulSet は、Ready でない Pod を置き換えません。",
             "If you changed the pod template, delete Pod {name}. A StatefulSet does not replace a pod that is not Ready."
         );

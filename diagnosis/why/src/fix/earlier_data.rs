@@ -1,14 +1,15 @@
 //! Plans that give a PVC the PV with its earlier data, and the questions that take their place.
 
-use super::Fix;
-use super::safety::diagnose_again;
+use super::rehearsal::rehearse;
 use super::volume::{assign_volume, overwrite_warning};
+use super::{Fix, diagnose_again};
 use crate::diagnostic::action::{
     Action, Advice, ClaimEdit, Fit, Manifest, TemplateEdit, WorkloadRef,
 };
 use crate::diagnostic::plan::PlannedStep;
 use crate::diagnostic::{ManualStep, Plan, RiskKind};
 use crate::text::localized;
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use tsunagu_convert::text::list_names;
 use tsunagu_convert::{Index, ObjectRef, VolumeRef, replica_claims, reserved_mismatches};
@@ -47,19 +48,27 @@ pub(super) fn return_missing(index: &Index<'_>, fix: &Fix, subject: &ObjectRef) 
     return_data(index, claims.collect(), is_missing)
 }
 
-/// Returns the plan that moves a PVC, and the others of its StatefulSet, to their earlier data.
-pub(crate) fn return_to_earlier_data(index: &Index<'_>, claim: &Claim) -> Option<Plan> {
-    let (input, object) = (index.observed, ObjectRef::from_object(claim));
-    let others = template_of(index, &object).map(|(set, _)| replica_claims(set, set.replicas));
-    let claims = BTreeSet::from_iter(others.into_iter().flatten().chain([object]));
-    let plan = return_data(index, claims, |it| {
-        input.lacks_claim(&it.namespace, &it.name)
-    })?;
-    let moves = |it: &Action| it.target().is_some_and(|it| it.name == claim.name());
-    let is_moved = plan.iter().any(moves);
-    let subject = ObjectRef::from_object(claim);
-    super::rehearsal::rehearse(index, &subject, plan, |it| Fix::check(index, &subject, it))
-        .filter(|_| is_moved)
+/// The plans that move PVCs to their earlier data, by those PVCs. All replicas of a StatefulSet share
+/// one, which is made and simulated once.
+#[derive(Default)]
+pub(crate) struct Returns(RefCell<BTreeMap<BTreeSet<ObjectRef>, Option<Plan>>>);
+
+impl Returns {
+    /// Returns the plan that moves a PVC, and the others of its StatefulSet, to their earlier data.
+    pub(crate) fn plan(&self, index: &Index<'_>, claim: &Claim) -> Option<Plan> {
+        let subject = ObjectRef::from_object(claim);
+        let others = template_of(index, &subject).map(|(set, _)| replica_claims(set, set.replicas));
+        let claims = BTreeSet::from_iter(others.into_iter().flatten().chain([subject.clone()]));
+        let mut plans = self.0.borrow_mut();
+        let plan = plans.entry(claims).or_insert_with_key(|claims| {
+            let is_missing = |it: &ObjectRef| index.observed.lacks_claim(&it.namespace, &it.name);
+            let plan = return_data(index, claims.clone(), is_missing)?;
+            let check = |plan: Plan| (plan.clone(), Fix::check(index, &subject, plan));
+            rehearse(index, &subject, check(plan), check).map(|(plan, _)| plan)
+        });
+        let moves = |it: &Action| it.target().is_some_and(|it| it.name == claim.name());
+        plan.as_ref().filter(|it| it.iter().any(moves)).cloned()
+    }
 }
 
 /// Returns the plan that reserves its PV for the PVC of a replica that does not exist yet.

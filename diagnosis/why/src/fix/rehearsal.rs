@@ -2,16 +2,16 @@
 //! that only return or protect data.
 
 use super::Fix;
-use super::simulation::Simulation;
+use super::catalog::restarted_workload;
+use super::simulation::{Simulation, workload_named};
 use super::trial::{is_running, meets_aims};
 use crate::diagnostic::Plan;
 use crate::diagnostic::action::Action;
-use crate::hypothesis::MAX_PODS;
 use crate::text::localized;
-use std::cmp::Reverse;
 use tsunagu_convert::{Index, ObjectRef, is_accessible, name};
 use tsunagu_effects::Change;
-use tsunagu_model::cluster::{Command, VolumePhase, World};
+use tsunagu_model::cluster::{Command, Pod, VolumePhase, World};
+use tsunagu_model::time::Millis;
 use tsunagu_parser::observed::{
     Claim, ClaimStatus, Fact, Kind, Node, ObservedState, ObservedTime, Volume, VolumeStatus, fact,
 };
@@ -19,44 +19,22 @@ use tsunagu_parser::observed::{
 /// The number of further nodes that are simulated for each PV, in a large cluster.
 const MAX_NODES: usize = 12;
 
-/// How well a plan works, from worst to best.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Verdict {
-    /// A step is rejected, or misses its aim.
-    Fails,
-    /// All steps work, but this number of pods do not come back.
-    Loses(Reverse<usize>),
-    Works,
-}
-
-/// Simulates the fix that `check` makes of a plan. Returns the plan, which starts by raising the
-/// quotas if they are in its way, or `None` if it does not work. A plan is returned as it is if the
-/// input has too little, or too much, to simulate.
+/// Simulates `fix`, which `check` has made of `plan`. Returns both, after a step that raises the
+/// quotas if they are in their way, or `None` if the fix does not work.
 pub(super) fn rehearse(
     index: &Index<'_>,
     subject: &ObjectRef,
-    plan: Plan,
-    check: impl Fn(Plan) -> Fix,
-) -> Option<Plan> {
-    let fix = check(plan.clone());
+    (plan, fix): (Plan, Fix),
+    check: impl Fn(Plan) -> (Plan, Fix),
+) -> Option<(Plan, Fix)> {
     let Some(before) = initial_state(index, subject, fix.actions()) else {
-        return Some(plan);
+        return Some((plan, fix));
     };
-    let as_is = run(index, &before, fix.actions());
-    if as_is == Verdict::Works {
-        return Some(plan);
+    if works(index, subject, &before, fix.actions()) {
+        return Some((plan, fix));
     }
-    let raised = raise_quotas(index.observed, &subject.namespace).map(|it| plan.clone().after(it));
-    let raised = raised.map(|it| (run(index, &before, check(it.clone()).actions()), it));
-    match raised {
-        // A rule may stop pods for good, as a drain does.
-        Some((result, raised))
-            if result == Verdict::Works || (result > as_is && plan.rule.is_some()) =>
-        {
-            Some(raised)
-        }
-        _ => None,
-    }
+    let (plan, fix) = check(plan.after(raise_quotas(index.observed, &subject.namespace)?));
+    works(index, subject, &before, fix.actions()).then_some((plan, fix))
 }
 
 /// Returns a manual step that raises the ResourceQuotas of a namespace.
@@ -113,7 +91,7 @@ fn initial_state(index: &Index<'_>, subject: &ObjectRef, actions: &[Action]) -> 
     slice.volumes.sort_by_key(|it| &it.meta.name);
     slice.volumes.dedup_by_key(|it| &it.meta.name);
     let is_whole = |it: &&Claim| it.is_pending() || index.volume_of(it).is_some();
-    if slice.pods.len() > MAX_PODS || !slice.claims.iter().all(is_whole) {
+    if !slice.claims.iter().all(is_whole) {
         return None;
     }
     let fits = |node: &&Node| {
@@ -139,27 +117,38 @@ fn initial_state(index: &Index<'_>, subject: &ObjectRef, actions: &[Action]) -> 
     World::from_snapshot(index.snapshot(&slice)?).ok()
 }
 
-fn run(index: &Index<'_>, before: &World, actions: &[Action]) -> Verdict {
-    let Some(end) = Simulation::run(before, actions).map(Simulation::settle) else {
-        return Verdict::Fails;
+/// Returns whether all actions are accepted and meet their aims, and the pods come back.
+fn works(index: &Index<'_>, subject: &ObjectRef, before: &World, actions: &[Action]) -> bool {
+    let Some(mut end) = Simulation::run(before, actions).map(Simulation::settle) else {
+        return false;
     };
-    if !meets_aims(&end, actions) || leaves_earlier_data(index.observed, &end, actions) {
-        return Verdict::Fails;
-    }
-    // A pod that never ran has to come back, but it need not run.
-    let count = |world: &World| {
-        let pods = world.pods().map(|(_, pod)| pod);
-        let active = pods.filter(|pod| pod.is_active() && pod.owner.is_some());
-        (
-            active.count(),
-            world.pods().filter(|(_, pod)| is_running(pod)).count(),
-        )
+    // A rollout has to reach the failing pod.
+    let mut rollouts = actions.iter().filter_map(restarted_workload);
+    let is_restarted =
+        subject.kind == Kind::Pod && rollouts.any(|it| workload_named(before, it).is_some());
+    let restarted = subject.find_pod(before).filter(|_| is_restarted);
+    // The pods that would go even without the fix are not its loss.
+    let idle = Simulation::run(before, &[]).map(Simulation::settle);
+    let missing_anyway = idle.map_or(0, |it| missing_pods(before, &it));
+    let is_back = |world: &World| {
+        !(restarted.and_then(|it| world.pod(it))).is_some_and(Pod::is_active)
+            && missing_pods(before, world) <= missing_anyway
     };
-    let ((active, running), (still_active, still_running)) = (count(before), count(&end));
-    match active.saturating_sub(still_active) + running.saturating_sub(still_running) {
-        0 => Verdict::Works,
-        lost => Verdict::Loses(Reverse(lost)),
-    }
+    // A large StatefulSet is still starting its pods, one after the other.
+    let limit = Millis::minutes(before.pods().count() as u64);
+    end.run_until(limit, is_back)
+        && meets_aims(&end, actions)
+        && !leaves_earlier_data(index.observed, &end, actions)
+}
+
+/// Returns how many pods no longer exist or no longer run. One that never ran has to come back, but
+/// it need not run.
+fn missing_pods(before: &World, after: &World) -> usize {
+    let missing = |counts: fn(&Pod) -> bool| {
+        let count = |world: &World| world.pods().filter(|(_, pod)| counts(pod)).count();
+        count(before).saturating_sub(count(after))
+    };
+    missing(|pod| pod.is_active() && pod.owner.is_some()) + missing(is_running)
 }
 
 /// Returns whether a diagnosis of the final state would again find earlier data for a PVC that the

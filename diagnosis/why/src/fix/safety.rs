@@ -188,7 +188,7 @@ impl Fix {
     }
 }
 
-pub(super) fn diagnose_again(instruction: Text) -> PlannedStep {
+pub(crate) fn diagnose_again(instruction: Text) -> PlannedStep {
     PlannedStep::supporting(instruction, Advice::new(ManualStep::DiagnoseAgain))
 }
 

@@ -2,7 +2,7 @@
 //! no pod without its data.
 
 use super::rehearsal::rehearse;
-use super::{Fix, catalog, earlier_data};
+use super::{Fix, catalog, diagnose_again, earlier_data};
 use crate::diagnostic::action::{Action, Advice};
 use crate::diagnostic::plan::PlannedStep;
 use crate::diagnostic::{Diagnostic, ManualStep, Plan};
@@ -30,25 +30,46 @@ pub(crate) fn check_diagnostics(
 ) -> Vec<CheckedDiagnostic> {
     let evidence = Evidence::new(observed);
     let check = |diagnostic| CheckedDiagnostic {
-        fixes: check_all(&evidence, &diagnostic),
+        fixes: check_all(&evidence, &diagnostic, Purpose::Show),
         diagnostic,
     };
     diagnostics.into_iter().map(check).collect()
 }
 
-/// Returns the fixes of a diagnostic as they are shown. If its best plan leaves a pod without its
-/// data, the first fix returns or protects that data instead, or else starts by asking about it.
-pub(crate) fn check_all(evidence: &Evidence<'_>, diagnostic: &Diagnostic) -> Vec<Fix> {
+/// What the fixes of a diagnostic are needed for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    Show,
+    /// To merge diagnostics. These fixes are not rehearsed, which would simulate a workload once for
+    /// each of its pods.
+    Compare,
+}
+
+/// Returns the fixes of a diagnostic. If its best plan leaves a pod without its data, the first fix
+/// returns or protects that data instead, or else starts by asking about it.
+pub(crate) fn check_all(
+    evidence: &Evidence<'_>,
+    diagnostic: &Diagnostic,
+    purpose: Purpose,
+) -> Vec<Fix> {
     let index = &evidence.index;
     let subjects = diagnostic.subjects();
     let checker = Checker {
         index,
+        purpose,
         subject: diagnostic.subject(),
         premises: subjects.flat_map(|it| premises(evidence, it)).collect(),
     };
-    let plans = expand_rules(index, diagnostic).into_iter();
-    let (mut plans, mut fixes): (Vec<_>, Vec<_>) =
-        plans.filter_map(|it| checker.keep_data(it)).unzip();
+    let plans = expand_rules(index, diagnostic).into_iter().enumerate();
+    let checked = plans.filter_map(|(position, plan)| {
+        let usual = (position == 0 && plan.rule.is_some()).then(|| plan.clone());
+        checker.keep_data(plan).or_else(|| {
+            let deletion = catalog::without_rollout(usual?, &checker.located());
+            let deletion = deletion.and_then(|it| checker.keep_data(it));
+            deletion.or_else(|| Some(checker.check(catalog::withheld())))
+        })
+    });
+    let (mut plans, mut fixes): (Vec<_>, Vec<_>) = checked.unzip();
     if diagnostic.resolution == Resolution::Healthy {
         return fixes;
     }
@@ -58,9 +79,8 @@ pub(crate) fn check_all(evidence: &Evidence<'_>, diagnostic: &Diagnostic) -> Vec
         "Run the diagnosis again. The steps above protect the data, but may not be enough to recover."
     );
     let is_stuck = !fixes.is_empty() || diagnostic.resolution == Resolution::NeedsAction;
-    let follow_up = is_stuck.then(|| super::safety::diagnose_again(follow_up));
-    let nothing = Plan::from_steps(follow_up);
-    let unchanged = checker.check(nothing.clone());
+    let follow_up = is_stuck.then(|| diagnose_again(follow_up));
+    let (nothing, unchanged) = checker.check(Plan::from_steps(follow_up));
     let first = fixes.first().unwrap_or(&unchanged);
     let returned = earlier_data::return_missing(index, first, &checker.subject);
     // The data of a bound PVC is missing until the user has chosen it and diagnosed again.
@@ -72,7 +92,7 @@ pub(crate) fn check_all(evidence: &Evidence<'_>, diagnostic: &Diagnostic) -> Vec
             nothing.clone().after(it)
         }
     });
-    let returned = returned.and_then(|it| checker.verify(it));
+    let returned = returned.and_then(|it| checker.verify(checker.check(it)));
     let returned =
         returned.filter(|(_, it)| is_interim || it.missing_data() != first.missing_data());
     let protects = || {
@@ -83,7 +103,8 @@ pub(crate) fn check_all(evidence: &Evidence<'_>, diagnostic: &Diagnostic) -> Vec
         plans.insert(0, plan);
         fixes.insert(0, fix);
     } else if fixes.first().is_none_or(Fix::loses_data) && protects() {
-        fixes.insert(0, checker.verify(nothing).map_or(unchanged, |(_, fix)| fix));
+        let verified = checker.verify((nothing, unchanged.clone()));
+        fixes.insert(0, verified.map_or(unchanged, |(_, fix)| fix));
         return fixes;
     }
 
@@ -109,36 +130,45 @@ pub(crate) fn check_all(evidence: &Evidence<'_>, diagnostic: &Diagnostic) -> Vec
 /// Checks the plans for one object.
 struct Checker<'a, 's> {
     index: &'a Index<'s>,
+    purpose: Purpose,
     subject: ObjectRef,
     premises: Vec<Change>,
 }
 
 impl Checker<'_, '_> {
-    fn check(&self, plan: Plan) -> Fix {
-        let premises = self.premises.clone();
-        Fix::check(self.index, &self.subject, Plan { premises, ..plan })
+    /// Returns the subject with the namespace of its pod, which an event need not name.
+    fn located(&self) -> ObjectRef {
+        let pod = self.subject.find(&self.index.observed.pods);
+        (pod.filter(|_| self.subject.kind == Kind::Pod))
+            .map_or_else(|| self.subject.clone(), ObjectRef::from_object)
     }
 
-    /// Simulates a plan with its precautions. Returns `None` if it does not work.
-    fn verify(&self, plan: Plan) -> Option<(Plan, Fix)> {
-        let plan = rehearse(self.index, &self.subject, plan, |it| self.check(it))?;
-        Some((plan.clone(), self.check(plan)))
+    /// Returns a plan with its fix.
+    fn check(&self, mut plan: Plan) -> (Plan, Fix) {
+        plan.premises.clone_from(&self.premises);
+        (plan.clone(), Fix::check(self.index, &self.subject, plan))
+    }
+
+    /// Simulates a checked plan with its precautions. Returns `None` if it does not work.
+    fn verify(&self, checked: (Plan, Fix)) -> Option<(Plan, Fix)> {
+        match self.purpose {
+            Purpose::Show => rehearse(self.index, &self.located(), checked, |it| self.check(it)),
+            Purpose::Compare => Some(checked),
+        }
     }
 
     /// Checks a plan. One that the search for fixes has not simulated is simulated now, and first
     /// reserves the PVs with earlier data, if that is all it takes to return them.
     fn keep_data(&self, plan: Plan) -> Option<(Plan, Fix)> {
-        let fix = self.check(plan.clone());
+        let (plan, fix) = self.check(plan);
         if plan.simulated.is_some() && plan.rule.is_none() {
             return Some((plan, fix));
         }
         let reserves = earlier_data::return_missing(self.index, &fix, &self.subject);
         let reserves =
             reserves.filter(|it| it.iter().all(|it| matches!(it, Action::ReclaimVolume(_))));
-        (reserves.and_then(|it| self.verify(plan.clone().after(it))))
-            .or_else(|| self.verify(plan.clone()))
-            // The steps of a rule also act on things that the simulator does not have.
-            .or(plan.rule.map(|_| (plan, fix)))
+        (reserves.and_then(|it| self.verify(self.check(plan.clone().after(it)))))
+            .or_else(|| self.verify((plan, fix)))
     }
 
     /// Starts a plan with what the user has to find out or accept about the data that `fix` misses.
@@ -153,7 +183,7 @@ impl Checker<'_, '_> {
         });
         plan.steps.splice(..0, questions);
         plan.asked = missing;
-        self.check(plan)
+        self.check(plan).1
     }
 }
 

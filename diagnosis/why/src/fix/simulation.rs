@@ -251,7 +251,7 @@ impl<'a> Simulation<'a> {
                 Command::Scale(self.workload(workload)?, *replicas)
             }
             Action::RetainClaims(set) => {
-                let Some(id) = self.workload_named(set) else {
+                let Some(id) = workload_named(&self.world, set) else {
                     return Some(());
                 };
                 self.update_workload(id, |spec| spec.when_scaled = ReclaimPolicy::Retain)?
@@ -295,15 +295,7 @@ impl<'a> Simulation<'a> {
             .find_pod(self.before)
             .and_then(|it| self.before.pod(it));
         (pod.and_then(|it| Some(it.owner?.workload)))
-            .or_else(|| self.workload_named(&workload.object))
-    }
-
-    fn workload_named(&self, workload: &ObjectRef) -> Option<WorkloadId> {
-        let (namespace, name) = workload.model_name()?;
-        let mut workloads = self.world.workloads();
-        let found = workloads
-            .find(|(_, it)| (&it.spec.template.namespace, it.name()) == (&namespace, &name));
-        Some(found?.0)
+            .or_else(|| workload_named(&self.world, &workload.object))
     }
 
     /// Applies a change that a command of the catalog makes, as far as its objects are simulated.
@@ -312,13 +304,13 @@ impl<'a> Simulation<'a> {
             Change::Stop(pod) | Change::Restart(pod) if pod.kind == Kind::Pod => {
                 Command::DeletePod(pod.find_pod(&self.world)?)
             }
-            Change::Restart(workload) => Command::Rollout(self.workload_named(workload)?),
+            Change::Restart(workload) => Command::Rollout(workload_named(&self.world, workload)?),
             Change::Scale(workload, replicas) => {
-                Command::Scale(self.workload_named(workload)?, *replicas)
+                Command::Scale(workload_named(&self.world, workload)?, *replicas)
             }
             Change::ScaleBack(workload) => {
                 self.wait(|world| world.pods().all(|(_, it)| it.removed || it.is_active()));
-                let id = self.workload_named(workload)?;
+                let id = workload_named(&self.world, workload)?;
                 Command::Scale(id, self.before.workload(id)?.spec.replicas)
             }
             Change::Stop(node) if node.kind == Kind::Node => {
@@ -445,6 +437,14 @@ impl<'a> Simulation<'a> {
             self.create_claim(claim, &ClaimEdit::Rebind)
         }
     }
+}
+
+pub(super) fn workload_named(world: &World, workload: &ObjectRef) -> Option<WorkloadId> {
+    let (namespace, name) = workload.model_name()?;
+    let mut workloads = world.workloads();
+    let found =
+        workloads.find(|(_, it)| (&it.spec.template.namespace, it.name()) == (&namespace, &name));
+    Some(found?.0)
 }
 
 /// Returns a copy of `spec` with `edit` applied and `nodeName` cleared, so that the new pod goes

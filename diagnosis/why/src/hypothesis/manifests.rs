@@ -18,7 +18,7 @@ use tsunagu_parser::unnamed::is_unnamed;
 
 /// The maximum number of pods in a rebuilt hypothesis. With more, it would be too slow to simulate
 /// every fix for every pod.
-pub(crate) const MAX_PODS: usize = 64;
+pub(super) const MAX_PODS: usize = 64;
 /// The maximum number of nodes for which the whole cluster is simulated. In a larger cluster, only
 /// the nodes of the hypothesis and those with a simulated pod or volume are kept.
 const MAX_NODES: usize = 24;

@@ -69,7 +69,7 @@ pub(super) fn check_claim(
             let unused = Diagnostic::new(object, Resolution::Unknown, Cause::ReleasedPv, finding);
             let unused = unused.with_reason(describe_phase(volume)).about(&[about]);
             let mut unused = with_fate(index, volume, unused.citing(&source_lines));
-            let plan = fix::return_to_earlier_data(index, claim);
+            let plan = evidence.returns.plan(index, claim);
             let mut plan = plan.unwrap_or_else(|| copy_by_hand(volume));
             plan.notes.push(localized!(
                 "そのデータが不要であれば、対処は不要です。PV を削除すると、この報告はなくなります。",

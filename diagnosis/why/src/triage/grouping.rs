@@ -89,7 +89,7 @@ impl<'s> Problem<'s> {
             _ => Vec::new(),
         };
         let is_pod = matches!(subject, Some(Subject::Pod(_)));
-        let fixes = fix::check_all(evidence, &diagnostic);
+        let fixes = fix::check_all(evidence, &diagnostic, fix::Purpose::Compare);
         let is_returned = |it: &Volume| fixes.first().is_some_and(|fix| fix.binds(&it.meta.name));
         let (mut storage, mut at_risk) = (Vec::new(), Vec::new());
         for claim in claims {

@@ -3,6 +3,7 @@
 
 use crate::diagnostic::{Cause, Diagnostic, ManualStep, Plan};
 use crate::evidence::{Evidence, newest, workload_of};
+use crate::fix::diagnose_again;
 use crate::simulation::Resolution;
 use crate::text::localized;
 use tsunagu_convert::shell::namespace_option;
@@ -248,7 +249,13 @@ fn report_failed_creation(latest: &Event, repeated: bool) -> Diagnostic {
     } else {
         ManualStep::Other
     };
-    let fix = Plan::manual(work, description);
+    // What does not exist yet cannot be simulated.
+    let again = localized!(
+        "作成されたら、もう一度診断します。",
+        "Once it succeeds, run the diagnosis again."
+    );
+    let mut fix = Plan::manual(work, description);
+    fix.steps.push(diagnose_again(again));
     diagnostic.fixes = vec![fix];
     diagnostic
 }

@@ -566,6 +566,7 @@ fn a_pv_is_reserved_only_along_with_the_deletion_of_its_pod() {
     // The catalog's fix for this error is `kubectl rollout restart`, which OnDelete ignores.
     let input = recorded_dump("rollout-and-deleted-pvc")
         .replace("type: RollingUpdate", "type: OnDelete")
+        .replace("disktype: ssd", "kubernetes.io/os: linux")
         + "$ kubectl logs db-0 -n seed-10106\ndf: '/data': Transport endpoint is not connected\n";
     let fixes = report(&input).items.into_iter().flat_map(|it| it.fixes);
     let mut scripts = fixes.map(|fix| fix.commands.join("\n"));

@@ -24,6 +24,7 @@ mod pasted_output;
 mod pictures;
 mod properties;
 mod redaction;
+mod rehearsal;
 mod scheduling;
 mod snapshots;
 mod support;

@@ -1,0 +1,89 @@
+//! Tests that the fix of a catalog rule is simulated before it is shown.
+
+use crate::support::{assert_commands, assert_contains, recorded_dump, report};
+use serde_json::json;
+use tsunagu_why::{LocalizedFix, ManualStep};
+
+/// Returns the fix for the known error that `error` adds to a dump.
+fn fix_of(dump: &str, error: &str) -> LocalizedFix {
+    let mut answers = report(&format!("{dump}\n{error}\n")).items.into_iter();
+    let answer = answers.find(|it| it.rule.is_some());
+    answer.unwrap().fixes.remove(0)
+}
+
+/// Returns a log whose usual fix is `kubectl rollout restart`.
+fn disconnected(pod: &str) -> String {
+    format!("$ kubectl logs {pod}\ndf: '/data': Transport endpoint is not connected")
+}
+
+#[test]
+fn a_restart_is_withheld_if_the_pod_would_not_come_back() {
+    // No node matches the current template.
+    let dump = recorded_dump("rollout-and-deleted-pvc");
+    let fix = fix_of(&dump, &disconnected("db-0 -n seed-10106"));
+    assert_contains(&fix.description, "Do not stop the pod yet");
+    assert_commands(&fix, &["Retain"]);
+    assert_eq!(
+        fix.steps.last().unwrap().manual,
+        Some(ManualStep::DiagnoseAgain)
+    );
+}
+
+#[test]
+fn a_pod_is_deleted_if_a_rollout_would_not_replace_it() {
+    // The new pod would wait for the PVC, which the old one keeps.
+    let dump = recorded_dump("deployment-pvc-terminating");
+    let fix = fix_of(&dump, &disconnected("w-598c5f796c-2kf87 -n term-dep"));
+    let script = fix.commands.concat();
+    assert_contains(&script, "delete pod w-598c5f796c-2kf87");
+    assert!(!script.contains("rollout"), "{script}");
+}
+
+#[test]
+fn the_quota_is_that_of_the_pod_if_the_event_names_no_namespace() {
+    let event =
+        "5s   Warning   FailedMount   pod/db-0   ls: cannot access '/data': Stale file handle";
+    let fix = fix_of(&recorded_dump("what-if-quota-refuses-replacement"), event);
+    assert_eq!(fix.steps[0].manual, Some(ManualStep::RaiseQuota));
+}
+
+/// Returns a StatefulSet without volumes whose pods all run, and then `others`.
+fn running_set(replicas: usize, others: &[serde_json::Value]) -> String {
+    let meta = |name: &str| json!({"name": name, "namespace": "shop", "uid": name});
+    let containers = json!([{"name": "app", "image": "app"}]);
+    let ready = json!([{"type": "Ready", "status": "True"}]);
+    let node = json!({"kind": "Node", "metadata": {"name": "a"}, "status": {"conditions": ready, "allocatable": {"pods": "999"}}});
+    let spec = json!({"replicas": replicas, "template": {"spec": {"containers": containers}}});
+    let set = json!({"kind": "StatefulSet", "metadata": meta("db"), "spec": spec, "status": {"readyReplicas": replicas}});
+    let pods = (0..replicas).map(|ordinal| {
+        let mut meta = meta(&format!("db-{ordinal}"));
+        meta["ownerReferences"] =
+            json!([{"kind": "StatefulSet", "name": "db", "uid": "db", "controller": true}]);
+        let spec = json!({"nodeName": "a", "containers": containers});
+        let running = json!([{"name": "app", "ready": true, "state": {"running": {}}}]);
+        let status = json!({"phase": "Running", "conditions": ready, "containerStatuses": running});
+        json!({"kind": "Pod", "metadata": meta, "spec": spec, "status": status})
+    });
+    let items = Vec::from_iter([node, set].into_iter().chain(pods).chain(others.to_vec()));
+    format!(
+        "{:#}",
+        json!({"apiVersion": "v1", "kind": "List", "items": items})
+    )
+}
+
+#[test]
+fn a_large_workload_is_simulated_too() {
+    let error = disconnected("db-0 -n shop");
+    let hard = json!({"requests.cpu": "4"});
+    let quota = json!({
+        "kind": "ResourceQuota",
+        "metadata": {"name": "team", "namespace": "shop"},
+        "spec": {"hard": hard},
+        "status": {"hard": hard, "used": {"requests.cpu": "0"}},
+    });
+    let fix = fix_of(&running_set(100, &[quota]), &error);
+    assert_eq!(fix.steps[0].manual, Some(ManualStep::RaiseQuota));
+    // This rollout takes longer than any fix for a single pod.
+    let fix = fix_of(&running_set(900, &[]), &error);
+    assert_contains(&fix.commands.concat(), "rollout restart statefulset/db");
+}
