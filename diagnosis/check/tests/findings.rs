@@ -530,7 +530,11 @@ fn a_new_mount_hides_the_data_below_it() {
     let release = |path| {
         [
             claim("data"),
-            with_mount(web.clone(), path, json!({"emptyDir": {}})),
+            with_mount(
+                web.clone(),
+                path,
+                json!({"nfs": {"server": "nas", "path": "/"}}),
+            ),
         ]
     };
     let previous = [claim("data"), web.clone()];
@@ -540,7 +544,9 @@ fn a_new_mount_hides_the_data_below_it() {
         Some("/data/uploads has data that is still needed.")
     );
     assert!(abandoned(&previous, &release("/database")).is_empty());
-    assert!(abandoned(&release("/data/tmp"), &release("/data/tmp")).is_empty());
+    assert!(abandoned(&release("/data/a"), &release("/data/a")).is_empty());
+    let scratch = with_mount(web.clone(), "/data/tmp", json!({"emptyDir": {}}));
+    assert!(abandoned(&previous, &[claim("data"), scratch]).is_empty());
 }
 
 #[test]
@@ -585,6 +591,67 @@ fn the_files_of_a_host_path_stay_on_their_node() {
     assert_eq!(count(host_path(), json!({})), 1);
     assert_eq!(count(host_path(), json!({"disk": "a", "rack": "1"})), 0);
     assert_eq!(count(json!({"emptyDir": {}}), json!({"disk": "b"})), 0);
+}
+
+#[test]
+fn a_host_path_is_safe_while_its_pod_is_tied_to_the_same_node() {
+    let release = |name: &str, field: &str, rule: Value| {
+        let files = json!({"hostPath": {"path": "/srv/files"}});
+        let web = with_mount(recreate_deployment(name, "data"), "/files", files);
+        [
+            claim("data"),
+            web.with(&format!("/spec/template/spec/{field}"), rule),
+        ]
+    };
+    let affinity = |name, hosts: &[&str]| {
+        let host = json!({"key": "kubernetes.io/hostname", "operator": "In", "values": hosts});
+        let field = "affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution";
+        release(
+            name,
+            field,
+            json!({"nodeSelectorTerms": [{"matchExpressions": [host]}]}),
+        )
+    };
+    let selector = release(
+        "web",
+        "nodeSelector",
+        json!({"kubernetes.io/hostname": "a"}),
+    );
+    for previous in [selector, release("web", "nodeName", "a".into())] {
+        let count = |name, hosts| abandoned(&previous, &affinity(name, hosts)).len();
+        assert_eq!([count("web", &["a"]), count("site", &["a"])], [0, 0]);
+        assert_eq!([count("web", &["a", "b"]), count("site", &["b"])], [1, 1]);
+    }
+}
+
+#[test]
+fn a_rename_does_not_hide_a_changed_sub_path() {
+    let release = |name, container_name: &str, sub_path: &str| {
+        let mut web = recreate_deployment(name, "data");
+        let backup = container(&mut web).clone().with("/name", "backup");
+        container(&mut web)["name"] = container_name.into();
+        container(&mut web)["volumeMounts"][0]["subPath"] = sub_path.into();
+        let containers = web["spec"]["template"]["spec"]["containers"].as_array_mut();
+        containers.unwrap().push(backup);
+        [claim("data"), web]
+    };
+    let previous = release("web", "app", "");
+    for (name, container) in [("site", "app"), ("web", "server")] {
+        let count = |sub_path| abandoned(&previous, &release(name, container, sub_path)).len();
+        assert_eq!([count(""), count("v2")], [0, 1], "{name} {container}");
+    }
+}
+
+#[test]
+fn a_mount_may_move_along_with_the_setting_that_names_it() {
+    let release = |path: &str, directory: &str| {
+        let mut web = recreate_deployment("web", "data");
+        container(&mut web)["args"] = json!([format!("--storage.path={directory}")]);
+        container(&mut web)["volumeMounts"][0]["mountPath"] = path.into();
+        [claim("data"), web]
+    };
+    let count = |it| abandoned(&release("/data", "/data/db"), &release("/srv", it)).len();
+    assert_eq!(["/srv/db", "/srv", "/data/db"].map(count), [0, 1, 1]);
 }
 
 #[test]

@@ -38,7 +38,7 @@ mod storage;
 mod unobserved;
 
 pub use availability::{Outage, Reversal};
-pub use location::{Comparison, NamedSpec, Relocation, relocations};
+pub use location::{Comparison, NamedSpec, Relocation, rebase, relocations};
 pub use loss::{Loss, LossCause, LossKind, concurrent_writers, rebind_instructions};
 pub use missing::{Data, MissingData};
 pub use mounts::missing_at_start;

@@ -149,7 +149,15 @@ impl<'a> NamedSpec<'a> {
         (self.spec.mounts.iter()).filter(move |it| it.container == container)
     }
 
-    fn directory(self, container: &str) -> Option<&'a Path> {
+    /// Returns the container of each mount of `new`, if it has none in this pod.
+    fn added_containers(self, new: NamedSpec<'a>) -> impl Iterator<Item = &'a str> {
+        let containers = new.spec.mounts.iter().map(|it| it.container.as_str());
+        containers.filter(move |it| self.mounts_of(it).next().is_none())
+    }
+
+    /// Returns the data directory of a container, if that is known.
+    #[must_use]
+    pub fn directory(self, container: &str) -> Option<&'a Path> {
         let (_, path) = self.directories.iter().find(|(it, _)| *it == container)?;
         Some(path)
     }
@@ -162,21 +170,37 @@ fn covering<'a>(mounts: impl Iterator<Item = &'a Mount>, path: &Path) -> Option<
 }
 
 /// Returns what `path` becomes if the directory `from` moves to `to`.
-fn rebase(path: &Path, from: &Path, to: &Path) -> Option<PathBuf> {
+#[must_use]
+pub fn rebase(path: &Path, from: &Path, to: &Path) -> Option<PathBuf> {
     Some(to.iter().chain(path.strip_prefix(from).ok()?).collect())
 }
 
+/// Returns the container of `new` that does the work of a container of `old`: the one of its name,
+/// or else the only one that is added.
+fn successor<'a>(container: &'a str, old: NamedSpec<'a>, new: NamedSpec<'a>) -> Option<&'a str> {
+    if new.mounts_of(container).next().is_some() {
+        return Some(container);
+    }
+    let mut added = old.added_containers(new);
+    added.next().filter(|first| added.all(|it| it == *first))
+}
+
 /// Returns the paths at which a mount may have data, each with the path at which the new pod looks
-/// for that. They are its root or its data directory, and then those that new mounts hide.
+/// for that. They are its root or its data directory, and then those that new volumes hide. Whoever
+/// mounts an `emptyDir` there means to have a scratch directory.
 fn data_paths(mount: &Mount, old: NamedSpec<'_>, new: NamedSpec<'_>) -> Vec<(PathBuf, PathBuf)> {
     let (container, root) = (mount.container.as_str(), Path::new(&mount.path));
+    let Some(successor) = successor(container, old, new) else {
+        return vec![(root.into(), root.into())];
+    };
     let is_on_mount = |path: &Path| covering(old.mounts_of(container), path) == Some(mount);
-    let (from, to) = match old.directory(container).zip(new.directory(container)) {
+    let (from, to) = match old.directory(container).zip(new.directory(successor)) {
         Some((from, to)) if is_on_mount(from) => (from, to.to_owned()),
         Some((from, to)) => (root, rebase(root, from, to).unwrap_or(root.into())),
         None => (root, root.into()),
     };
-    let inner = new.mounts_of(container).filter_map(|it| {
+    let inner = (new.mounts_of(successor)).filter(|it| it.source != MountSource::Scratch);
+    let inner = inner.filter_map(|it| {
         let path = rebase(it.path.as_ref(), &to, from)?;
         (path != from && is_on_mount(&path)).then(|| (path, it.path.clone().into()))
     });
@@ -190,13 +214,12 @@ fn data_paths(mount: &Mount, old: NamedSpec<'_>, new: NamedSpec<'_>) -> Vec<(Pat
 /// most one relocation for each old mount.
 #[must_use]
 pub fn relocations<'a>(old: NamedSpec<'a>, new: NamedSpec<'a>) -> Vec<Relocation<'a>> {
-    let is_new = |it: &Mount| old.mounts_of(&it.container).next().is_none();
-    let has_new_container = new.spec.mounts.iter().any(is_new);
+    let has_new_container = old.added_containers(new).next().is_some();
     let relocate = |mount: &'a Mount, (old_path, new_path): (PathBuf, PathBuf)| {
         let data = old.location_at(mount, &old_path)?;
-        let is_kept = new.mounts_of(&mount.container).next().is_some();
+        let successor = successor(&mount.container, old, new);
         let others = new.spec.mounts.iter();
-        let others = others.filter(|it| !is_kept || it.container == mount.container);
+        let others = others.filter(|it| successor.is_none_or(|name| it.container == name));
         let covering = covering(others, &new_path);
         let gets = covering.and_then(|it| new.location_at(it, &new_path));
         let is_reachable = (new.spec.mounts.iter().filter_map(|it| new.location(it)))
@@ -205,7 +228,11 @@ pub fn relocations<'a>(old: NamedSpec<'a>, new: NamedSpec<'a>) -> Vec<Relocation
             match Comparison::of(&Place::At(data), &gets.map_or(Place::Nowhere, Place::At)) {
                 Comparison::Same => return None,
                 // A container that was removed needs no data, as long as the others have it.
-                _ if is_reachable && !is_kept && !has_new_container && covering.is_none() => {
+                _ if is_reachable
+                    && successor.is_none()
+                    && !has_new_container
+                    && covering.is_none() =>
+                {
                     return None;
                 }
                 _ if is_reachable => Comparison::Unknown,

@@ -1,17 +1,19 @@
 //! Finds the upgrades that leave data behind.
 
-use super::{Mistake, database, volumes};
-use crate::explain::describe;
+mod messages;
+mod version;
+
+use super::{Mistake, volumes};
 use crate::helm;
-use crate::report::{CheckRule, Step};
+use messages::{left_on_node, misplaced, source, unmounted};
 use std::collections::{HashMap, HashSet};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use tsunagu_convert::manifests::group::{self, Group, object_key};
 use tsunagu_convert::manifests::mounts;
-use tsunagu_effects::{Comparison, NamedSpec, Relocation, relocations};
-use tsunagu_i18n::localized;
-use tsunagu_parser::observed::{MountSource, Pod};
+use tsunagu_effects::{Comparison, Relocation, relocations};
+use tsunagu_parser::observed::{Mount, MountSource};
 use tsunagu_parser::unapplied::{Controller, FieldPath, Manifest};
+use version::Version;
 
 /// Returns the data that the pods of a workload no longer find after an upgrade. The arguments are
 /// those of [`super::mistakes`].
@@ -24,6 +26,7 @@ pub(super) fn mistakes<'m>(
         return Vec::new();
     };
     let upgrade = Upgrade {
+        bindings,
         installed: group::by_key(previous),
         current: group::by_key(&all.current),
         old_claims: mounted_claims(previous),
@@ -33,195 +36,22 @@ pub(super) fn mistakes<'m>(
     let mut mistakes = Vec::new();
     let mut seen = HashSet::new();
     for old in Version::all(previous, installed) {
-        for new in (successors.iter()).filter(|it| upgrade.replaces(it.workload, old.workload)) {
+        for new in successors.iter().filter(|it| upgrade.replaces(it, &old)) {
             for moved in relocations(old.spec(), new.spec()) {
                 let claim = old.spec().claim_of(moved.old);
-                let data = claim.unwrap_or_else(|| moved.old.path.clone());
+                let data = claim.unwrap_or_else(|| source(moved.old, None));
                 let mistake = upgrade.abandons(&old, new, &moved);
                 mistakes.extend(mistake.filter(|_| seen.insert((old.workload.namespace(), data))));
             }
-            mistakes.extend(left_on_node(&old, new, bindings));
+            mistakes.extend(upgrade.leaves_node(&old, new));
         }
     }
     mistakes
 }
 
-/// A workload before or after the upgrade.
-struct Version<'m> {
-    workload: &'m Manifest,
-    controller: Controller,
-    template: &'m Pod,
-    /// The name of the first pod of a StatefulSet, after which its PVCs are named.
-    first_pod: String,
-    directories: Vec<(&'m str, PathBuf)>,
-}
-
-impl<'m> Version<'m> {
-    /// Returns the workloads among `objects`. Data is reported only once, so those that serve it
-    /// come before those that back it up or migrate it.
-    fn all(objects: &[&'m Manifest], manifests: &'m [Manifest]) -> Vec<Version<'m>> {
-        let workloads = group::workloads(objects).map(|(workload, controller, spec)| Version {
-            workload,
-            controller,
-            template: &spec.template,
-            first_pod: format!("{}-{}", workload.name(), spec.stateful.start_ordinal),
-            directories: database::directories(workload, manifests),
-        });
-        let mut versions = Vec::from_iter(workloads);
-        versions.sort_by_key(|it| !it.controller.is_scalable());
-        versions
-    }
-
-    fn spec(&self) -> NamedSpec<'_> {
-        NamedSpec {
-            spec: self.template,
-            name: &self.first_pod,
-            directories: &self.directories,
-        }
-    }
-}
-
-/// Returns the entry in `volumeMounts` that takes the place of a mount, or else the last container.
-fn replacement(workload: &Manifest, moved: &Relocation<'_>) -> FieldPath {
-    let containers = mounts::containers(workload);
-    let entries = containers
-        .iter()
-        .flat_map(|it| workload.items(it.join("volumeMounts")));
-    let has = |entry: &FieldPath, key, value: &str| workload.text(&entry.join(key)) == Some(value);
-    let is_replacement = |entry: &FieldPath| match moved.new {
-        Some(new) => has(entry, "name", &new.volume) && has(entry, "mountPath", &new.path),
-        None => has(entry, "name", &moved.old.volume),
-    };
-    let entry = entries.filter(is_replacement).last();
-    entry.or(containers.last().cloned()).unwrap_or_default()
-}
-
-/// Reports a PVC that nothing mounts after the upgrade.
-fn unmounted<'m>(workload: &'m Manifest, moved: &Relocation<'_>, claim: String) -> Mistake<'m> {
-    let object = describe(workload);
-    let message = localized!(
-        "アップグレード後の {object} は、PVC {claim} のデータではなく空のディレクトリで起動します",
-        "After the upgrade, {object} starts with an empty directory instead of the data on PVC {claim}"
-    );
-    let label = localized!(
-        "PVC {claim} をマウントしなくなります",
-        "no longer mounts PVC {claim}"
-    );
-    let field = replacement(workload, moved);
-    Mistake {
-        step: Step::Upgrade,
-        note: Some(localized!(
-            "PVC {claim} を引き続きマウントするか、新しい Pod が起動する前にデータをコピーしてください。",
-            "Keep mounting PVC {claim}, or copy its data before the new pods start."
-        )),
-        claim: Some(claim),
-        ..Mistake::new(CheckRule::PvcAbandoned, workload, field, message, label)
-    }
-}
-
-/// Reports data that is not where the new pod looks, because of a `subPath`, a `mountPath`, a
-/// `hostPath`, a further mount or another data directory.
-fn misplaced<'m>(
-    workload: &'m Manifest,
-    moved: &Relocation<'_>,
-    claim: Option<String>,
-) -> Mistake<'m> {
-    let (object, old) = (describe(workload), moved.old);
-    let (old_path, path) = (moved.old_path.display(), moved.new_path.display());
-    let message = localized!(
-        "アップグレード後の {object} では、{path} に以前のデータがありません",
-        "After the upgrade, {object} does not find its earlier data at {path}"
-    );
-    let mut source = match (&claim, &old.source) {
-        (Some(claim), _) => format!("PVC {claim}"),
-        (_, MountSource::HostPath(path)) => format!("hostPath {path}"),
-        (_, MountSource::Remote { storage, path }) => format!("{storage} {path}").trim_end().into(),
-        _ => old.volume.clone(),
-    };
-    if !old.sub_path.is_empty() {
-        source += &format!(" (subPath {})", old.sub_path);
-    }
-    let root = &old.path;
-    let label = localized!(
-        "以前は {source} が {root} にマウントされていました",
-        "{source} was mounted at {root}"
-    );
-    let keep_mount = localized!(
-        "以前のマウントを維持するか、新しい Pod が起動する前にデータを移動してください。",
-        "Keep the earlier mount, or move the data before the new pods start."
-    );
-    let is_hidden =
-        moved.old_path != Path::new(root) && moved.new.is_some_and(|it| it.volume != old.volume);
-    let (note, assumption) = if moved.old_path != moved.new_path {
-        let note = localized!(
-            "データディレクトリが {old_path} から変わります。以前のディレクトリを維持するか、新しい Pod が起動する前にデータを移行してください。",
-            "The data directory was {old_path}. Keep that, or migrate the data before the new pods start."
-        );
-        (note, None)
-    } else if is_hidden {
-        let assumption = localized!(
-            "{path} には、引き続き必要なデータがあります。",
-            "{path} has data that is still needed."
-        );
-        (keep_mount, Some(assumption))
-    } else {
-        let assumption = localized!(
-            "アプリケーションは、引き続き {path} を使います。",
-            "The application still looks for its data at {path}."
-        );
-        (keep_mount, Some(assumption))
-    };
-    let field = replacement(workload, moved);
-    Mistake {
-        step: Step::Upgrade,
-        assumption: assumption.filter(|_| moved.comparison == Comparison::Unknown),
-        note: Some(note),
-        claim,
-        ..Mistake::new(CheckRule::PvcAbandoned, workload, field, message, label)
-    }
-}
-
-/// Reports the files of a `hostPath`, if the upgrade drops a rule that ties the pods to their node.
-fn left_on_node<'m>(
-    old: &Version<'m>,
-    new: &Version<'m>,
-    bindings: &[(&'m Manifest, &'m Manifest)],
-) -> Option<Mistake<'m>> {
-    let workload = new.workload;
-    if object_key(old.workload) != object_key(workload) || old.controller == Controller::DaemonSet {
-        return None;
-    }
-    let mut rules = volumes::node_rules(old.workload).into_iter();
-    let field = rules.find(|it| old.workload.leaves(it) != workload.leaves(it))?;
-    let is_kept = |source: &MountSource| new.template.mounts.iter().any(|it| it.source == *source);
-    let own = old.template.mounts.iter().find_map(|it| match &it.source {
-        MountSource::HostPath(path) if it.is_writable && is_kept(&it.source) => Some(path.as_str()),
-        _ => None,
-    });
-    let path = own.or_else(|| {
-        let mut bound = bindings
-            .iter()
-            .filter(|(user, _)| std::ptr::eq(*user, workload));
-        bound.find_map(|(_, volume)| volumes::unpinned_path(volume))
-    })?;
-    let object = describe(workload);
-    let message = localized!(
-        "アップグレード後の {object} は、hostPath {path} のデータがないノードで起動することがあります",
-        "After the upgrade, {object} can start on a node without its data in hostPath {path}"
-    );
-    let label = localized!("ノードの条件が変わります", "selects its nodes differently");
-    Some(Mistake {
-        step: Step::Upgrade,
-        assumption: Some(localized!(
-            "新しい条件には、別のノードも一致します。",
-            "Another node matches the new rules."
-        )),
-        note: Some(localized!(
-            "Pod を以前のノードに固定するか、新しい Pod が起動する前にデータをコピーしてください。",
-            "Keep the pods on their node, or copy the data before the new pods start."
-        )),
-        ..Mistake::new(CheckRule::PvcAbandoned, workload, field, message, label)
-    })
+fn container_named(workload: &Manifest, name: &str) -> Option<FieldPath> {
+    let mut containers = mounts::containers(workload).into_iter();
+    containers.find(|it| workload.text(&it.join("name")) == Some(name))
 }
 
 /// Returns the namespace and name of each mounted PVC.
@@ -234,14 +64,15 @@ fn mounted_claims<'m>(manifests: &[&'m Manifest]) -> HashSet<(&'m str, String)> 
     claims.collect()
 }
 
-struct Upgrade<'m> {
+struct Upgrade<'a, 'm> {
+    bindings: &'a [(&'m Manifest, &'m Manifest)],
     installed: HashMap<group::ObjectKey<'m>, &'m Manifest>,
     current: HashMap<group::ObjectKey<'m>, &'m Manifest>,
     old_claims: HashSet<(&'m str, String)>,
     new_claims: HashSet<(&'m str, String)>,
 }
 
-impl<'m> Upgrade<'m> {
+impl<'m> Upgrade<'_, 'm> {
     /// Reports a relocation, unless the data may have been moved or is reported as deleted.
     fn abandons(
         &self,
@@ -249,6 +80,13 @@ impl<'m> Upgrade<'m> {
         new: &Version<'m>,
         moved: &Relocation<'_>,
     ) -> Option<Mistake<'m>> {
+        // An agent has no data in a directory of its node that it stops mounting.
+        let is_dropped = old.controller == Controller::DaemonSet
+            && matches!(moved.old.source, MountSource::HostPath(_))
+            && moved.new.is_none();
+        if is_dropped || self.becomes_volume(moved, new) || old.is_followed(moved.old, new) {
+            return None;
+        }
         let claim = old.spec().claim_of(moved.old);
         let new_claim = moved.new.and_then(|it| new.spec().claim_of(it));
         let (old, new) = (old.workload, new.workload);
@@ -265,6 +103,7 @@ impl<'m> Upgrade<'m> {
             moved.comparison == Comparison::Unknown || (claim == new_claim && moved.new.is_some());
         let is_abandoned = (is_in_reach || !is_mounted || claim.is_none())
             && (new.name() == old.name()
+                || (claim.is_some() && claim == new_claim)
                 || (!is_mounted && moved.new.is_some_and(|it| it.path == moved.old.path)))
             && (is_in_reach || new_claim.is_none_or(|it| self.starts_empty(new, it)))
             && !self.deletes_claims_of(owner);
@@ -275,6 +114,52 @@ impl<'m> Upgrade<'m> {
                 claim => misplaced(new, moved, claim),
             }
         })
+    }
+
+    /// Returns whether a `hostPath` is replaced by a PV of the input with the same directory.
+    fn becomes_volume(&self, moved: &Relocation<'_>, new: &Version<'m>) -> bool {
+        let (MountSource::HostPath(path), Some(mount)) = (&moved.old.source, moved.new) else {
+            return false;
+        };
+        let has_path = |volume: &Manifest| {
+            let fields = ["spec.hostPath.path", "spec.local.path"].into_iter();
+            let mut paths = fields.filter_map(|it| volume.text(&it.into()));
+            paths.any(|it| Path::new(it) == Path::new(path))
+        };
+        (&mount.path, &mount.sub_path) == (&moved.old.path, &moved.old.sub_path)
+            && new.spec().claim_of(mount).is_some()
+            && self.volumes_of(new).any(has_path)
+    }
+
+    /// Reports the files of a `hostPath`, if the upgrade loosens what ties the pods to their node.
+    fn leaves_node(&self, old: &Version<'m>, new: &Version<'m>) -> Option<Mistake<'m>> {
+        let is_kept = |it: &&Mount| {
+            new.template
+                .mounts
+                .iter()
+                .any(|new| new.source == it.source)
+        };
+        let mut kept = old
+            .template
+            .mounts
+            .iter()
+            .filter(|it| it.is_writable)
+            .filter(is_kept);
+        let path = kept.find_map(|it| match &it.source {
+            MountSource::HostPath(path) => Some(path.as_str()),
+            MountSource::Claim(_) | MountSource::ClaimTemplate => {
+                self.volumes_of(new).find_map(volumes::unpinned_path)
+            }
+            _ => None,
+        });
+        let path = path.filter(|_| old.controller != Controller::DaemonSet)?;
+        Some(left_on_node(new.workload, old.loosened_rule(new)?, path))
+    }
+
+    /// Returns the PVs of the input that a new workload uses.
+    fn volumes_of(&self, new: &Version<'m>) -> impl Iterator<Item = &'m Manifest> {
+        let bindings = self.bindings.iter();
+        bindings.filter_map(|(user, volume)| std::ptr::eq(*user, new.workload).then_some(*volume))
     }
 
     /// Returns whether the upgrade deletes a PVC, or those of a workload, which `pvc-deleted` reports.
@@ -291,10 +176,12 @@ impl<'m> Upgrade<'m> {
     }
 
     /// Returns whether `new` is the next version of `old`, or is added while `old` is removed.
-    fn replaces(&self, new: &Manifest, old: &Manifest) -> bool {
-        object_key(new) == object_key(old)
-            || !self.current.contains_key(&object_key(old))
-                && !self.installed.contains_key(&object_key(new))
+    fn replaces(&self, new: &Version<'m>, old: &Version<'m>) -> bool {
+        let (new_key, old_key) = (object_key(new.workload), object_key(old.workload));
+        new_key == old_key
+            || new.is_batch() == old.is_batch()
+                && !self.current.contains_key(&old_key)
+                && !self.installed.contains_key(&new_key)
     }
 
     /// Returns whether the upgrade creates a PVC of a workload without any data.

@@ -125,6 +125,11 @@ impl Upgrade<'_> {
                     .push(object.clone());
             }
         }
+        // These can set the data directory of a database.
+        let is_settings = |it: &&Manifest| ["ConfigMap", "Secret"].contains(&it.kind());
+        if let Some(previous) = &mut self.current[home].previous {
+            previous.extend(old.manifests.iter().filter(is_settings).cloned());
+        }
     }
 
     /// Returns the application that defines an object now. One that always had a namespaced object

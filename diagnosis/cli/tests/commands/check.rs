@@ -1,6 +1,6 @@
 //! Tests the inputs, formats and exit codes of `tsunagu check`.
 
-use crate::support::{cli, code, err, out, run_with_stdin};
+use crate::support::{cli, code, err, out, run_with_stdin, tree};
 use crate::{as_json, run};
 
 const CASES: &str = "check/tests/fixtures/basic";
@@ -63,6 +63,34 @@ fn directories_are_searched_and_each_location_includes_its_file() {
     assert_eq!(report["not_checked"].to_string(), "[]");
     let report = as_json(&run(&["check", &old, &new, "--json"]));
     assert!(report["not_checked"].to_string().contains("overridden"));
+}
+
+#[test]
+fn the_previous_config_map_tells_where_a_database_had_its_data() {
+    let release = |directory: &str| {
+        format!(
+            "apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: db}}\ndata: {{PGDATA: {directory}}}\n\
+             ---\napiVersion: v1\nkind: Pod\nmetadata: {{name: db}}\nspec:\n  \
+             containers:\n  - {{name: db, image: 'postgres:17', envFrom: [configMapRef: {{name: db}}], \
+             volumeMounts: [{{name: data, mountPath: /pg}}]}}\n  \
+             volumes: [{{name: data, hostPath: {{path: /srv/pg}}}}]\n"
+        )
+    };
+    let root = tree(&[
+        ("old.yaml", &release("/pg/a")),
+        ("new.yaml", &release("/pg/b")),
+    ]);
+    let args = [
+        "check",
+        "new.yaml",
+        "--previous",
+        "old.yaml",
+        "-n",
+        "shop",
+        "--json",
+    ];
+    let report = as_json(&cli(&args).current_dir(&root).output().unwrap());
+    assert_eq!(report["findings"][0]["rule"], "pvc-abandoned");
 }
 
 #[test]
