@@ -9,7 +9,7 @@ use crate::diagnostic::{Diagnostic, LocalizedFix, ManualStep, Plan, RiskKind};
 use crate::evidence::{Source, infer_owner, is_driver_name};
 use crate::text::localized;
 use tsunagu_catalog::{self as catalog, Rule};
-use tsunagu_convert::shell::{is_object_name, save, with_cluster_options};
+use tsunagu_convert::shell::{is_object_name, namespace_option, save, with_cluster_options};
 use tsunagu_convert::{Index, ObjectRef, VolumeRef, workload_key};
 use tsunagu_effects::Change;
 use tsunagu_i18n::{Lang, Text};
@@ -61,11 +61,20 @@ pub(super) fn follow_rule(
 }
 
 /// Returns a plan that deletes the failing pod instead of restarting its workload, for a rollout
-/// that would not reach the pod.
-pub(super) fn without_rollout(mut plan: Plan, subject: &ObjectRef) -> Option<Plan> {
+/// that would not reach the pod. `has_others` is whether more pods have the error.
+pub(super) fn without_rollout(
+    mut plan: Plan,
+    subject: &ObjectRef,
+    has_others: bool,
+) -> Option<Plan> {
     let mut steps = plan.steps.iter_mut().filter(|_| subject.kind == Kind::Pod);
     let step = steps.find(|it| restarted_workload(&it.action).is_some())?;
     step.action = Action::DeletePod(subject.clone());
+    let again = localized!(
+        "新しい Pod が起動したら、次の Pod のためにもう一度診断します。",
+        "Once the new pod runs, run the diagnosis again for the next pod."
+    );
+    plan.steps.extend(has_others.then(|| diagnose_again(again)));
     Some(plan)
 }
 
@@ -77,11 +86,16 @@ pub(super) fn restarted_workload(action: &Action) -> Option<&ObjectRef> {
     }
 }
 
-/// Returns what takes the place of a rule's fix that fails in the simulation.
-pub(super) fn withheld() -> Plan {
+/// Returns what takes the place of a rule's fix after which the pod `lost` does not come back.
+pub(super) fn withheld(lost: &ObjectRef) -> Plan {
+    let pod = match lost.kind {
+        Kind::Pod => &lost.name,
+        _ => Unnamed::OtherPod.name(),
+    };
+    let option = namespace_option(&lost.namespace);
     let first = localized!(
-        "まだ Pod を停止しないでください。通常の修正をシミュレートすると、Pod が復帰しません。先に、新しい Pod の起動を妨げる問題を解消します。tsunagu what-if delete pod で確認できます。",
-        "Do not stop the pod yet: in a simulation of the usual fix, it does not come back. First resolve what would block a new pod, which tsunagu what-if delete pod shows."
+        "まだ Pod を停止しないでください。通常の修正をシミュレートすると、Pod {pod} が復帰しません。先にその原因を解消します。原因は tsunagu what-if delete pod {pod}{option} で確認できます。",
+        "Do not stop any pod yet: in a simulation of the usual fix, Pod {pod} does not come back. First resolve the reason, which tsunagu what-if delete pod {pod}{option} shows."
     );
     let again = localized!(
         "もう一度診断すると、このエラーの修正が表示されます。",

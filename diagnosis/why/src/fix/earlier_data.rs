@@ -64,7 +64,9 @@ impl Returns {
             let is_missing = |it: &ObjectRef| index.observed.lacks_claim(&it.namespace, &it.name);
             let plan = return_data(index, claims.clone(), is_missing)?;
             let check = |plan: Plan| (plan.clone(), Fix::check(index, &subject, plan));
-            rehearse(index, &subject, check(plan), check).map(|(plan, _)| plan)
+            rehearse(index, &subject, check(plan), check)
+                .ok()
+                .map(|(plan, _)| plan)
         });
         let moves = |it: &Action| it.target().is_some_and(|it| it.name == claim.name());
         plan.as_ref().filter(|it| it.iter().any(moves)).cloned()

@@ -4,37 +4,46 @@
 use super::Fix;
 use super::catalog::restarted_workload;
 use super::simulation::{Simulation, workload_named};
-use super::trial::{is_running, meets_aims};
+use super::trial::meets_aims;
 use crate::diagnostic::Plan;
 use crate::diagnostic::action::Action;
 use crate::text::localized;
-use tsunagu_convert::{Index, ObjectRef, is_accessible, name};
+use std::cell::LazyCell;
+use std::collections::BTreeMap;
+use tsunagu_convert::{Index, ObjectRef, is_accessible, name, ordinal};
 use tsunagu_effects::Change;
-use tsunagu_model::cluster::{Command, Pod, VolumePhase, World};
+use tsunagu_model::Model;
+use tsunagu_model::cluster::{
+    Command, Operation, Pod, PodPhase, VolumePhase, WorkloadId, WorkloadKind, World,
+};
+use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_parser::observed::{
-    Claim, ClaimStatus, Fact, Kind, Node, ObservedState, ObservedTime, Volume, VolumeStatus, fact,
+    self, Claim, ClaimStatus, Fact, Kind, Node, ObservedState, ObservedTime, Volume, VolumeStatus,
+    fact,
 };
 
 /// The number of further nodes that are simulated for each PV, in a large cluster.
 const MAX_NODES: usize = 12;
 
 /// Simulates `fix`, which `check` has made of `plan`. Returns both, after a step that raises the
-/// quotas if they are in their way, or `None` if the fix does not work.
+/// quotas if they are in their way. If the fix does not work, returns a pod that does not come
+/// back, or else `subject`.
 pub(super) fn rehearse(
     index: &Index<'_>,
     subject: &ObjectRef,
     (plan, fix): (Plan, Fix),
     check: impl Fn(Plan) -> (Plan, Fix),
-) -> Option<(Plan, Fix)> {
+) -> Result<(Plan, Fix), ObjectRef> {
     let Some(before) = initial_state(index, subject, fix.actions()) else {
-        return Some((plan, fix));
+        return Ok((plan, fix));
     };
-    if works(index, subject, &before, fix.actions()) {
-        return Some((plan, fix));
-    }
-    let (plan, fix) = check(plan.after(raise_quotas(index.observed, &subject.namespace)?));
-    works(index, subject, &before, fix.actions()).then_some((plan, fix))
+    let Err(failed) = run(index, subject, &before, fix.actions()) else {
+        return Ok((plan, fix));
+    };
+    let raise = raise_quotas(index.observed, &subject.namespace).ok_or(failed)?;
+    let (plan, fix) = check(plan.after(raise));
+    run(index, subject, &before, fix.actions()).map(|()| (plan, fix))
 }
 
 /// Returns a manual step that raises the ResourceQuotas of a namespace.
@@ -56,7 +65,7 @@ pub(super) fn raise_quotas(input: &ObservedState, namespace: &str) -> Option<Pla
     (!quotas.is_empty()).then(|| Plan::new(description, removals))
 }
 
-/// Builds the part of the cluster that some actions change.
+/// Builds the part of the cluster that some actions change, if the input has all of it.
 fn initial_state(index: &Index<'_>, subject: &ObjectRef, actions: &[Action]) -> Option<World> {
     let input = index.observed;
     let changes = Vec::from_iter(actions.iter().flat_map(Action::changes));
@@ -91,7 +100,13 @@ fn initial_state(index: &Index<'_>, subject: &ObjectRef, actions: &[Action]) -> 
     slice.volumes.sort_by_key(|it| &it.meta.name);
     slice.volumes.dedup_by_key(|it| &it.meta.name);
     let is_whole = |it: &&Claim| it.is_pending() || index.volume_of(it).is_some();
-    if !slice.claims.iter().all(is_whole) {
+    // A StatefulSet creates a pod only after those before it.
+    let lacks_replicas = |pod: &&observed::Pod| {
+        matches!(pod.controller(), Some((Kind::StatefulSet, _)))
+            && input.controller_of(pod).is_none()
+            && ordinal(pod).is_some_and(|it| it as usize >= slice.pods.len())
+    };
+    if !slice.claims.iter().all(is_whole) || slice.pods.iter().any(lacks_replicas) {
         return None;
     }
     let fits = |node: &&Node| {
@@ -114,41 +129,104 @@ fn initial_state(index: &Index<'_>, subject: &ObjectRef, actions: &[Action]) -> 
     nodes.sort_by_key(|it| &it.meta.name);
     nodes.dedup_by_key(|it| &it.meta.name);
     slice.nodes = nodes;
-    World::from_snapshot(index.snapshot(&slice)?).ok()
+    let mut world = World::from_snapshot(index.snapshot(&slice)?).ok()?;
+    // The other pods that fail their probes go on doing so, until they are replaced.
+    let ids = Vec::from_iter(world.pods().map(|(id, _)| id));
+    for (id, pod) in ids.into_iter().zip(&slice.pods) {
+        if pod.has_started() && !pod.is_ready() && ObjectRef::from_object(*pod) != *subject {
+            world.apply(&Command::Stall(Operation::Start(id))).ok()?;
+        }
+    }
+    Some(world)
 }
 
-/// Returns whether all actions are accepted and meet their aims, and the pods come back.
-fn works(index: &Index<'_>, subject: &ObjectRef, before: &World, actions: &[Action]) -> bool {
-    let Some(mut end) = Simulation::run(before, actions).map(Simulation::settle) else {
-        return false;
+/// Checks that all actions are accepted and meet their aims, and that the pods come back.
+fn run(
+    index: &Index<'_>,
+    subject: &ObjectRef,
+    before: &World,
+    actions: &[Action],
+) -> Result<(), ObjectRef> {
+    let end = settle(before, actions).ok_or_else(|| subject.clone())?;
+    if let Some(pod) = lost_pod(before, &end) {
+        return Err(ObjectRef::new(
+            Kind::Pod,
+            pod.spec.namespace.as_str(),
+            pod.name.as_str(),
+        ));
+    }
+    let reaches_subject = |workload: &ObjectRef| {
+        // The rollout of a StatefulSet waits for a pod that is not Ready.
+        let is_held_up = workload.kind == Kind::StatefulSet
+            && !index.pods_of(workload).iter().all(|it| it.is_ready());
+        let pod = subject.find_pod(before).and_then(|it| end.pod(it));
+        let remains = workload_named(before, workload).is_some() && pod.is_some_and(Pod::is_active);
+        subject.kind != Kind::Pod || !(is_held_up || remains)
     };
-    // A rollout has to reach the failing pod.
-    let mut rollouts = actions.iter().filter_map(restarted_workload);
-    let is_restarted =
-        subject.kind == Kind::Pod && rollouts.any(|it| workload_named(before, it).is_some());
-    let restarted = subject.find_pod(before).filter(|_| is_restarted);
-    // The pods that would go even without the fix are not its loss.
-    let idle = Simulation::run(before, &[]).map(Simulation::settle);
-    let missing_anyway = idle.map_or(0, |it| missing_pods(before, &it));
-    let is_back = |world: &World| {
-        !(restarted.and_then(|it| world.pod(it))).is_some_and(Pod::is_active)
-            && missing_pods(before, world) <= missing_anyway
-    };
-    // A large StatefulSet is still starting its pods, one after the other.
-    let limit = Millis::minutes(before.pods().count() as u64);
-    end.run_until(limit, is_back)
+    let works = (actions.iter().filter_map(restarted_workload)).all(reaches_subject)
         && meets_aims(&end, actions)
-        && !leaves_earlier_data(index.observed, &end, actions)
+        && !leaves_earlier_data(index.observed, &end, actions);
+    works.ok_or_else(|| subject.clone())
 }
 
-/// Returns how many pods no longer exist or no longer run. One that never ran has to come back, but
-/// it need not run.
-fn missing_pods(before: &World, after: &World) -> usize {
-    let missing = |counts: fn(&Pod) -> bool| {
-        let count = |world: &World| world.pods().filter(|(_, pod)| counts(pod)).count();
-        count(before).saturating_sub(count(after))
+fn settle(before: &World, actions: &[Action]) -> Option<World> {
+    let mut end = Simulation::run(before, actions)?.settle();
+    // A large StatefulSet is still starting its pods, one after the other.
+    end.run_until(Millis::minutes(before.pods().count() as u64), |_| false);
+    Some(end)
+}
+
+/// What a pod is counted as. Any pod of a Deployment can take the place of another.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Role<'w> {
+    Replica(WorkloadId),
+    RunningReplica(WorkloadId),
+    Running(&'w Name),
+}
+
+fn roles<'w>(world: &World, pod: &'w Pod, runs: bool) -> impl Iterator<Item = Role<'w>> + use<'w> {
+    let id = pod.owner.map(|it| it.workload);
+    let running = match id.zip(id.and_then(|it| world.workload(it))) {
+        Some((id, it)) if it.spec.kind != WorkloadKind::StatefulSet => Role::RunningReplica(id),
+        _ => Role::Running(&pod.name),
     };
-    missing(|pod| pod.is_active() && pod.owner.is_some()) + missing(is_running)
+    let roles = [id.map(Role::Replica), runs.then_some(running)];
+    let is_active = pod.is_active();
+    roles.into_iter().flatten().filter(move |_| is_active)
+}
+
+fn count_roles(world: &World, runs: impl Fn(&Pod) -> bool) -> BTreeMap<Role<'_>, usize> {
+    let mut counts = BTreeMap::new();
+    for role in world
+        .pods()
+        .flat_map(|(_, pod)| roles(world, pod, runs(pod)))
+    {
+        *counts.entry(role).or_default() += 1;
+    }
+    counts
+}
+
+/// Returns a pod that a fix stops and that nothing replaces. One that had a node has to run again,
+/// unless it would not run without the fix either.
+fn lost_pod<'w>(before: &'w World, end: &World) -> Option<&'w Pod> {
+    let has_node = |pod: &Pod| pod.node_id().is_some();
+    let is_running = |pod: &Pod| pod.is_active() && pod.phase == PodPhase::Running;
+    let (expected, found) = (count_roles(before, has_node), count_roles(end, is_running));
+    let idle = LazyCell::new(|| settle(before, &[]));
+    let anyway = LazyCell::new(|| idle.as_ref().map(|it| count_roles(it, is_running)));
+    let is_lost = |role: Role<'_>| {
+        let count = |it: &BTreeMap<Role<'_>, usize>| it.get(&role).copied().unwrap_or(0);
+        count(&found) < count(&expected)
+            && anyway.as_ref().is_none_or(|it| count(&found) < count(it))
+    };
+    let mut stopped = before
+        .pods()
+        .filter(|(id, _)| !end.pod(*id).is_some_and(is_running));
+    stopped.find_map(|(_, pod)| {
+        roles(before, pod, has_node(pod))
+            .any(is_lost)
+            .then_some(pod)
+    })
 }
 
 /// Returns whether a diagnosis of the final state would again find earlier data for a PVC that the

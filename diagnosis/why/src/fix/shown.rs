@@ -60,16 +60,7 @@ pub(crate) fn check_all(
         subject: diagnostic.subject(),
         premises: subjects.flat_map(|it| premises(evidence, it)).collect(),
     };
-    let plans = expand_rules(index, diagnostic).into_iter().enumerate();
-    let checked = plans.filter_map(|(position, plan)| {
-        let usual = (position == 0 && plan.rule.is_some()).then(|| plan.clone());
-        checker.keep_data(plan).or_else(|| {
-            let deletion = catalog::without_rollout(usual?, &checker.located());
-            let deletion = deletion.and_then(|it| checker.keep_data(it));
-            deletion.or_else(|| Some(checker.check(catalog::withheld())))
-        })
-    });
-    let (mut plans, mut fixes): (Vec<_>, Vec<_>) = checked.unzip();
+    let (mut plans, mut fixes): (Vec<_>, Vec<_>) = checker.working(diagnostic).into_iter().unzip();
     if diagnostic.resolution == Resolution::Healthy {
         return fixes;
     }
@@ -92,7 +83,7 @@ pub(crate) fn check_all(
             nothing.clone().after(it)
         }
     });
-    let returned = returned.and_then(|it| checker.verify(checker.check(it)));
+    let returned = returned.and_then(|it| checker.verify(checker.check(it)).ok());
     let returned =
         returned.filter(|(_, it)| is_interim || it.missing_data() != first.missing_data());
     let protects = || {
@@ -149,26 +140,45 @@ impl Checker<'_, '_> {
         (plan.clone(), Fix::check(self.index, &self.subject, plan))
     }
 
-    /// Simulates a checked plan with its precautions. Returns `None` if it does not work.
-    fn verify(&self, checked: (Plan, Fix)) -> Option<(Plan, Fix)> {
+    /// Simulates a checked plan with its precautions. Fails as [`rehearse`] does.
+    fn verify(&self, checked: (Plan, Fix)) -> Result<(Plan, Fix), ObjectRef> {
         match self.purpose {
             Purpose::Show => rehearse(self.index, &self.located(), checked, |it| self.check(it)),
-            Purpose::Compare => Some(checked),
+            Purpose::Compare => Ok(checked),
         }
+    }
+
+    /// Returns the plans of a diagnostic that work. If the fix of its rule does not, and nothing else
+    /// is known to help, the first one says so.
+    fn working(&self, diagnostic: &Diagnostic) -> Vec<(Plan, Fix)> {
+        let plans = expand_rules(self.index, diagnostic);
+        let usual = plans.first().filter(|it| it.rule.is_some()).cloned();
+        let mut working = Vec::from_iter(plans.into_iter().map(|it| self.keep_data(it)));
+        if let Some((usual, Err(lost))) = usual.zip(working.first().cloned()) {
+            let has_others = !diagnostic.also_affected.is_empty();
+            let deletion = catalog::without_rollout(usual, &self.located(), has_others);
+            let result = deletion.map_or(Err(lost), |it| self.keep_data(it));
+            let is_all = working.iter().flatten().all(|(it, _)| it.rule.is_some());
+            working[0] = match result {
+                Err(lost) if is_all => Ok(self.check(catalog::withheld(&lost))),
+                result => result,
+            };
+        }
+        working.into_iter().flatten().collect()
     }
 
     /// Checks a plan. One that the search for fixes has not simulated is simulated now, and first
     /// reserves the PVs with earlier data, if that is all it takes to return them.
-    fn keep_data(&self, plan: Plan) -> Option<(Plan, Fix)> {
+    fn keep_data(&self, plan: Plan) -> Result<(Plan, Fix), ObjectRef> {
         let (plan, fix) = self.check(plan);
         if plan.simulated.is_some() && plan.rule.is_none() {
-            return Some((plan, fix));
+            return Ok((plan, fix));
         }
         let reserves = earlier_data::return_missing(self.index, &fix, &self.subject);
         let reserves =
             reserves.filter(|it| it.iter().all(|it| matches!(it, Action::ReclaimVolume(_))));
-        (reserves.and_then(|it| self.verify(self.check(plan.clone().after(it)))))
-            .or_else(|| self.verify((plan, fix)))
+        let reserved = reserves.and_then(|it| self.verify(self.check(plan.clone().after(it))).ok());
+        reserved.map_or_else(|| self.verify((plan, fix)), Ok)
     }
 
     /// Starts a plan with what the user has to find out or accept about the data that `fix` misses.

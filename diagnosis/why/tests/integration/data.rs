@@ -568,9 +568,10 @@ fn a_pv_is_reserved_only_along_with_the_deletion_of_its_pod() {
         .replace("type: RollingUpdate", "type: OnDelete")
         .replace("disktype: ssd", "kubernetes.io/os: linux")
         + "$ kubectl logs db-0 -n seed-10106\ndf: '/data': Transport endpoint is not connected\n";
-    let fixes = report(&input).items.into_iter().flat_map(|it| it.fixes);
-    let mut scripts = fixes.map(|fix| fix.commands.join("\n"));
-    let script = scripts.find(|it| it.contains("rollout restart")).unwrap();
+    let mut answers = report(&input).items.into_iter();
+    let script = answers.find(|it| it.rule.is_some()).unwrap().fixes[0]
+        .commands
+        .concat();
     assert_contains(&script, RESERVE);
     assert_contains(&script, "delete pod db-0");
 }

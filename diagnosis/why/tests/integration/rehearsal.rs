@@ -1,7 +1,7 @@
 //! Tests that the fix of a catalog rule is simulated before it is shown.
 
 use crate::support::{assert_commands, assert_contains, recorded_dump, report};
-use serde_json::json;
+use serde_json::{Value, json};
 use tsunagu_why::{LocalizedFix, ManualStep};
 
 /// Returns the fix for the known error that `error` adds to a dump.
@@ -21,7 +21,7 @@ fn a_restart_is_withheld_if_the_pod_would_not_come_back() {
     // No node matches the current template.
     let dump = recorded_dump("rollout-and-deleted-pvc");
     let fix = fix_of(&dump, &disconnected("db-0 -n seed-10106"));
-    assert_contains(&fix.description, "Do not stop the pod yet");
+    assert_contains(&fix.description, "Pod db-0 does not come back");
     assert_commands(&fix, &["Retain"]);
     assert_eq!(
         fix.steps.last().unwrap().manual,
@@ -48,7 +48,7 @@ fn the_quota_is_that_of_the_pod_if_the_event_names_no_namespace() {
 }
 
 /// Returns a StatefulSet without volumes whose pods all run, and then `others`.
-fn running_set(replicas: usize, others: &[serde_json::Value]) -> String {
+fn running_set(replicas: usize, others: &[Value]) -> Vec<Value> {
     let meta = |name: &str| json!({"name": name, "namespace": "shop", "uid": name});
     let containers = json!([{"name": "app", "image": "app"}]);
     let ready = json!([{"type": "Ready", "status": "True"}]);
@@ -64,11 +64,51 @@ fn running_set(replicas: usize, others: &[serde_json::Value]) -> String {
         let status = json!({"phase": "Running", "conditions": ready, "containerStatuses": running});
         json!({"kind": "Pod", "metadata": meta, "spec": spec, "status": status})
     });
-    let items = Vec::from_iter([node, set].into_iter().chain(pods).chain(others.to_vec()));
+    Vec::from_iter([node, set].into_iter().chain(pods).chain(others.to_vec()))
+}
+
+fn list(items: &[Value]) -> String {
     format!(
         "{:#}",
         json!({"apiVersion": "v1", "kind": "List", "items": items})
     )
+}
+
+fn make_unready(pod: &mut Value) {
+    pod["status"]["conditions"][0]["status"] = "False".into();
+    pod["status"]["containerStatuses"][0]["ready"] = false.into();
+}
+
+/// Returns a log whose usual fix is to delete the pod.
+fn stale(pod: &str) -> String {
+    format!("$ kubectl logs {pod} -n shop\nls: cannot access '/data': Stale file handle")
+}
+
+#[test]
+fn an_unready_pod_is_deleted_only_if_a_node_takes_it_again() {
+    let mut items = running_set(1, &[]);
+    make_unready(&mut items[2]);
+    let fix = |items: &[Value]| fix_of(&list(items), &disconnected("db-0 -n shop"));
+    // A rollout would wait for it to become Ready.
+    assert_commands(&fix(&items), &["delete pod db-0"]);
+    items[0]["spec"] = json!({"unschedulable": true});
+    assert_contains(&fix(&items).description, "Pod db-0 does not come back");
+}
+
+#[test]
+fn a_replica_is_not_deleted_while_an_earlier_one_is_unready() {
+    let mut items = running_set(2, &[]);
+    make_unready(&mut items[2]);
+    let fix = fix_of(&list(&items), &stale("db-1"));
+    assert_contains(&fix.description, "Pod db-1 does not come back");
+}
+
+#[test]
+fn replicas_that_the_input_lacks_hold_nothing_up() {
+    let mut items = running_set(3, &[]);
+    items.drain(1..4);
+    let fix = fix_of(&list(&items), &stale("db-2"));
+    assert_contains(&fix.commands.concat(), "delete pod db-2");
 }
 
 #[test]
@@ -81,9 +121,9 @@ fn a_large_workload_is_simulated_too() {
         "spec": {"hard": hard},
         "status": {"hard": hard, "used": {"requests.cpu": "0"}},
     });
-    let fix = fix_of(&running_set(100, &[quota]), &error);
+    let fix = fix_of(&list(&running_set(100, &[quota])), &error);
     assert_eq!(fix.steps[0].manual, Some(ManualStep::RaiseQuota));
     // This rollout takes longer than any fix for a single pod.
-    let fix = fix_of(&running_set(900, &[]), &error);
+    let fix = fix_of(&list(&running_set(900, &[])), &error);
     assert_contains(&fix.commands.concat(), "rollout restart statefulset/db");
 }
