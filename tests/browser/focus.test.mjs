@@ -110,14 +110,14 @@ function renderSlowly() {
 }
 
 test(
-  'a guess passes the focus on, even if the figure plays on before its effects have run',
+  'a guess passes the focus on at once, even if the figure is too busy to run its effects',
   { url: '/page/en/node-failure/' },
   async ({ page }) => {
     const figure = await openFigure(page, 'downtime');
     await page.keyboard.press('Tab');
     await page.evaluate(renderSlowly);
     await figure.locator('[data-action="guess"]').first().press('Enter');
-    await figure.locator('[data-role="guess"][data-correct]').waitFor();
+    await figure.locator('[data-role="guess"]').waitFor();
     assert.equal(await figure.locator(':focus').count(), 1);
   },
 );
