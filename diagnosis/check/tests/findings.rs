@@ -625,6 +625,27 @@ fn a_host_path_is_safe_while_its_pod_is_tied_to_the_same_node() {
 }
 
 #[test]
+fn a_host_path_may_become_a_pv_on_its_node() {
+    let files = json!({"path": "/srv/files"});
+    let web = |node: &str| {
+        recreate_deployment("web", "data").with("/spec/template/spec/nodeSelector/disk", node)
+    };
+    let previous = [web("a").with(
+        "/spec/template/spec/volumes",
+        json!([{"name": "data", "hostPath": files}]),
+    )];
+    let volume = json!({
+        "apiVersion": "v1",
+        "kind": "PersistentVolume",
+        "metadata": {"name": "files"},
+        "spec": {"hostPath": files, "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"]},
+    });
+    let data = claim("data").with("/spec/storageClassName", "");
+    let count = |node| abandoned(&previous, &[volume.clone(), data.clone(), web(node)]).len();
+    assert_eq!(["a", "b"].map(count), [0, 1]);
+}
+
+#[test]
 fn a_rename_does_not_hide_a_changed_sub_path() {
     let release = |name, container_name: &str, sub_path: &str| {
         let mut web = recreate_deployment(name, "data");
@@ -647,6 +668,7 @@ fn a_mount_may_move_along_with_the_setting_that_names_it() {
     let release = |path: &str, directory: &str| {
         let mut web = recreate_deployment("web", "data");
         container(&mut web)["args"] = json!([format!("--storage.path={directory}")]);
+        container(&mut web)["env"] = json!([{"name": "BACKUP", "value": "/srv/db"}]);
         container(&mut web)["volumeMounts"][0]["mountPath"] = path.into();
         [claim("data"), web]
     };

@@ -84,7 +84,7 @@ impl<'m> Upgrade<'_, 'm> {
         let is_dropped = old.controller == Controller::DaemonSet
             && matches!(moved.old.source, MountSource::HostPath(_))
             && moved.new.is_none();
-        if is_dropped || self.becomes_volume(moved, new) || old.is_followed(moved.old, new) {
+        if is_dropped || self.becomes_volume(old, new, moved) || old.is_followed(moved.old, new) {
             return None;
         }
         let claim = old.spec().claim_of(moved.old);
@@ -116,8 +116,9 @@ impl<'m> Upgrade<'_, 'm> {
         })
     }
 
-    /// Returns whether a `hostPath` is replaced by a PV of the input with the same directory.
-    fn becomes_volume(&self, moved: &Relocation<'_>, new: &Version<'m>) -> bool {
+    /// Returns whether a `hostPath` is replaced by a PV of the input with the same directory, while
+    /// the pods stay on their node.
+    fn becomes_volume(&self, old: &Version<'m>, new: &Version<'m>, moved: &Relocation<'_>) -> bool {
         let (MountSource::HostPath(path), Some(mount)) = (&moved.old.source, moved.new) else {
             return false;
         };
@@ -129,6 +130,7 @@ impl<'m> Upgrade<'_, 'm> {
         (&mount.path, &mount.sub_path) == (&moved.old.path, &moved.old.sub_path)
             && new.spec().claim_of(mount).is_some()
             && self.volumes_of(new).any(has_path)
+            && old.loosened_rule(new).is_none()
     }
 
     /// Reports the files of a `hostPath`, if the upgrade loosens what ties the pods to their node.

@@ -47,8 +47,8 @@ impl<'m> Version<'m> {
         matches!(self.controller, Controller::Job | Controller::CronJob)
     }
 
-    /// Returns whether `new` mounts the same directory at another path, and the settings that named
-    /// the earlier path name that one. The directory of a known database is compared instead.
+    /// Returns whether `new` mounts the same directory at another path, and each setting that named
+    /// the earlier path names that one. The directory of a known database is compared instead.
     pub(super) fn is_followed(&self, mount: &Mount, new: &Version<'_>) -> bool {
         let is_same = |it: &&Mount| {
             (&it.container, &it.source, &it.sub_path)
@@ -58,26 +58,32 @@ impl<'m> Version<'m> {
         let Some(moved) = new.template.mounts.iter().find(is_same) else {
             return false;
         };
-        let [before, after] = [self, new].map(|it| it.paths(&mount.container));
+        let [before, after] = [self, new].map(|it| it.settings(&mount.container));
         let (from, to) = (Path::new(&mount.path), Path::new(&moved.path));
-        let expected = BTreeSet::from_iter(before.iter().filter_map(|it| rebase(it, from, to)));
+        let rebased = |(name, path): (String, PathBuf)| Some((name, rebase(&path, from, to)?));
+        let expected = BTreeSet::from_iter(before.into_iter().filter_map(rebased));
+        let hides = |it: &Mount| {
+            it != moved && it.container == moved.container && Path::new(&it.path).starts_with(to)
+        };
         new.spec().directory(&mount.container).is_none()
             && from != to
             && !expected.is_empty()
             && expected.is_subset(&after)
+            && !new.template.mounts.iter().any(hides)
     }
 
-    /// Returns the absolute paths in the command, the arguments and the variables of a container.
-    fn paths(&self, container: &str) -> BTreeSet<PathBuf> {
+    /// Returns the absolute paths in the command, the arguments and the variables of a container,
+    /// each with the option or name before it.
+    fn settings(&self, container: &str) -> BTreeSet<(String, PathBuf)> {
         let container = container_named(self.workload, container).unwrap_or_default();
         let fields = ["command", "args", "env"].map(|it| self.workload.leaves(&container.join(it)));
-        let words = fields
-            .iter()
-            .flat_map(|it| it.values())
-            .flat_map(|text| text.split(|c: char| !c.is_alphanumeric() && !"/._-".contains(c)));
-        words
-            .filter(|it| it.starts_with('/'))
-            .map(PathBuf::from)
+        let texts = fields.iter().flat_map(|it| it.values());
+        let words =
+            texts.flat_map(|it| it.split(|c: char| !c.is_alphanumeric() && !"/._-".contains(c)));
+        let words = Vec::from_iter([""].into_iter().chain(words.filter(|it| !it.is_empty())));
+        let settings = words.array_windows().filter(|[_, it]| it.starts_with('/'));
+        settings
+            .map(|&[name, path]| (name.into(), path.into()))
             .collect()
     }
 
