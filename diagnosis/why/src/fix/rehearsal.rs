@@ -163,7 +163,15 @@ fn run(
         let remains = workload_named(before, workload).is_some() && pod.is_some_and(Pod::is_active);
         subject.kind != Kind::Pod || !(is_held_up || remains)
     };
+    let is_unfinished = |action: &Action| {
+        let Action::DeleteClaim(claim) = action else {
+            return false;
+        };
+        let claim = claim.find_claim(&end).and_then(|it| end.claim(it));
+        claim.is_some_and(|it| it.deletion_requested_at.is_some())
+    };
     let works = (actions.iter().filter_map(restarted_workload)).all(reaches_subject)
+        && !actions.iter().any(is_unfinished)
         && meets_aims(&end, actions)
         && !leaves_earlier_data(index.observed, &end, actions);
     works.ok_or_else(|| subject.clone())
@@ -195,13 +203,18 @@ fn roles<'w>(world: &World, pod: &'w Pod, runs: bool) -> impl Iterator<Item = Ro
     roles.into_iter().flatten().filter(move |_| is_active)
 }
 
-fn count_roles(world: &World, runs: impl Fn(&Pod) -> bool) -> BTreeMap<Role<'_>, usize> {
+/// Returns whether a pod runs, Ready or not, on a node that is up.
+fn is_running(world: &World, pod: &Pod) -> bool {
+    let node = pod.node_id().and_then(|it| world.node(it));
+    pod.is_active() && pod.phase == PodPhase::Running && node.is_some_and(|it| it.is_ready())
+}
+
+fn count_roles(world: &World, runs: impl Fn(&World, &Pod) -> bool) -> BTreeMap<Role<'_>, usize> {
     let mut counts = BTreeMap::new();
-    for role in world
-        .pods()
-        .flat_map(|(_, pod)| roles(world, pod, runs(pod)))
-    {
-        *counts.entry(role).or_default() += 1;
+    for (_, pod) in world.pods() {
+        for role in roles(world, pod, runs(world, pod)) {
+            *counts.entry(role).or_default() += 1;
+        }
     }
     counts
 }
@@ -209,8 +222,7 @@ fn count_roles(world: &World, runs: impl Fn(&Pod) -> bool) -> BTreeMap<Role<'_>,
 /// Returns a pod that a fix stops and that nothing replaces. One that had a node has to run again,
 /// unless it would not run without the fix either.
 fn lost_pod<'w>(before: &'w World, end: &World) -> Option<&'w Pod> {
-    let has_node = |pod: &Pod| pod.node_id().is_some();
-    let is_running = |pod: &Pod| pod.is_active() && pod.phase == PodPhase::Running;
+    let has_node = |_: &World, pod: &Pod| pod.node_id().is_some();
     let (expected, found) = (count_roles(before, has_node), count_roles(end, is_running));
     let idle = LazyCell::new(|| settle(before, &[]));
     let anyway = LazyCell::new(|| idle.as_ref().map(|it| count_roles(it, is_running)));
@@ -221,9 +233,9 @@ fn lost_pod<'w>(before: &'w World, end: &World) -> Option<&'w Pod> {
     };
     let mut stopped = before
         .pods()
-        .filter(|(id, _)| !end.pod(*id).is_some_and(is_running));
+        .filter(|(id, _)| !end.pod(*id).is_some_and(|it| is_running(end, it)));
     stopped.find_map(|(_, pod)| {
-        roles(before, pod, has_node(pod))
+        roles(before, pod, has_node(before, pod))
             .any(is_lost)
             .then_some(pod)
     })

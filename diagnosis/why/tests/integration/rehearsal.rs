@@ -1,8 +1,9 @@
-//! Tests that the fix of a catalog rule is simulated before it is shown.
+//! Tests that the fixes of the catalog, and those that return data, are simulated before they are
+//! shown.
 
 use crate::support::{assert_commands, assert_contains, recorded_dump, report};
 use serde_json::{Value, json};
-use tsunagu_why::{LocalizedFix, ManualStep};
+use tsunagu_why::{Cause, LocalizedFix, ManualStep};
 
 /// Returns the fix for the known error that `error` adds to a dump.
 fn fix_of(dump: &str, error: &str) -> LocalizedFix {
@@ -126,4 +127,24 @@ fn a_large_workload_is_simulated_too() {
     // This rollout takes longer than any fix for a single pod.
     let fix = fix_of(&list(&running_set(900, &[])), &error);
     assert_contains(&fix.commands.concat(), "rollout restart statefulset/db");
+}
+
+#[test]
+fn a_pvc_is_not_deleted_while_an_unreachable_node_holds_it() {
+    let deletes_claim = |dump: &str| {
+        let answers = report(dump).items.into_iter();
+        let mut fixes = answers
+            .filter(|it| it.cause == Cause::ReleasedPv)
+            .flat_map(|it| it.fixes);
+        fixes.any(|it| it.commands.concat().contains("delete pvc"))
+    };
+    let dump = recorded_dump("pod-healthy-while-data-on-released-pv");
+    assert!(deletes_claim(&dump));
+    let items = dump.split("\n- ").map(|item| {
+        match item.contains("\n    name: node-a\n") || item.contains("nodeName: node-a") {
+            true => item.replace("'True'\n      type: Ready", "Unknown\n      type: Ready"),
+            false => item.into(),
+        }
+    });
+    assert!(!deletes_claim(&Vec::from_iter(items).join("\n- ")));
 }
