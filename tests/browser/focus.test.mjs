@@ -110,15 +110,15 @@ function renderSlowly() {
 }
 
 test(
-  'a guess passes the focus on at once, even if the figure is too busy to run its effects',
+  'a guess passes the focus on while the figure plays, even if that holds up its effects',
   { url: '/page/en/node-failure/' },
   async ({ page }) => {
     const figure = await openFigure(page, 'downtime');
     await page.keyboard.press('Tab');
     await page.evaluate(renderSlowly);
     await figure.locator('[data-action="guess"]').first().press('Enter');
-    await figure.locator('[data-role="guess"]').waitFor();
-    assert.equal(await figure.locator(':focus').count(), 1);
+    await figure.locator('[data-action="play"]:focus').waitFor();
+    assert.equal(await figure.getAttribute('data-playback'), 'playing');
   },
 );
 

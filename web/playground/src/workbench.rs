@@ -19,7 +19,7 @@ use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::{Change, EXAMPLE, View};
 use tsunagu_ui::components::{Announcer, Button, Toolbar, Tools};
-use tsunagu_ui::{Label, pass_focus_on, title_text, unbroken};
+use tsunagu_ui::{Label, title_text, unbroken, use_focus_successor};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -363,5 +363,5 @@ fn use_focus_in_workbench(root: &NodeRef, panel: Option<Panel>) {
     let successors = panel_button
         .into_iter()
         .chain(others.map(AttrValue::Static));
-    pass_focus_on(root.clone(), successors.collect());
+    use_focus_successor(root.clone(), successors.collect());
 }

@@ -2,7 +2,6 @@
 
 use js_sys::wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 /// Matches a control that has keyboard or screen reader focus, and that a render may remove. Mouse
@@ -10,26 +9,36 @@ use yew::prelude::*;
 /// fast.
 const FOCUSED_CONTROL: &str = ":focus-visible:not(textarea, [contenteditable])";
 
-/// Moves the focus on if the current render removes or hides the focused control in `root`. It goes
+/// Moves the focus on if this render removes or hides the focused control in `root`. The focus goes
 /// to the first of the `successors`, which are CSS selectors, that matches a visible element.
 ///
 /// An element with `data-interim-focus` keeps the focus only until a successor that comes earlier
 /// in the list is visible.
-pub fn pass_focus_on(root: NodeRef, successors: Vec<AttrValue>) {
-    // Yew has yet to apply this render to the DOM.
-    let Some(control) = find(&root, FOCUSED_CONTROL) else {
-        return;
-    };
-    // This runs as soon as Yew yields. An effect would wait until it has nothing left to render,
-    // which on a slow device is when the figure stops playing.
-    spawn_local(async move {
-        if needs_successor(&root, &control) {
-            let mut candidates = successors.iter().filter_map(|it| find(&root, it));
-            if let Some(successor) = candidates.find(is_visible) {
-                let _ = successor.focus();
+#[hook]
+pub fn use_focus_successor(root: NodeRef, successors: Vec<AttrValue>) {
+    // Yew has yet to apply this render to the DOM, so the control is kept until it has.
+    let last_focused = use_mut_ref(|| None);
+    let pass_on = {
+        let (root, last_focused) = (root.clone(), last_focused.clone());
+        move || {
+            let focused = last_focused.take();
+            if focused.is_some_and(|control| needs_successor(&root, &control)) {
+                let mut candidates = successors.iter().filter_map(|it| find(&root, it));
+                if let Some(successor) = candidates.find(is_visible) {
+                    let _ = successor.focus();
+                }
             }
         }
-    });
+    };
+    // Yew runs effects only when it has nothing left to render. On a slow device, that is not before
+    // a figure stops playing, so the next render passes the focus on instead.
+    if last_focused.borrow().is_some() && find(&root, ":focus").is_none() {
+        pass_on();
+    }
+    if let Some(control) = find(&root, FOCUSED_CONTROL) {
+        last_focused.replace(Some(control));
+    }
+    use_effect(pass_on);
 }
 
 /// Returns whether a control that had the focus cannot keep it, and no other element in `root` has

@@ -9,7 +9,7 @@ mod panic;
 pub mod style;
 mod text;
 
-pub use focus::pass_focus_on;
+pub use focus::use_focus_successor;
 pub use history::{fragment, replace_url};
 pub use panic::panic_hook;
 pub use text::{

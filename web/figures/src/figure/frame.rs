@@ -14,7 +14,7 @@ use super::{FigureEvent, FigureProps, progress, use_change};
 use std::rc::Rc;
 use tsunagu_i18n::Tone;
 use tsunagu_ui::components::{Announcer, HintOrTakeaway, Toolbar, Tools, Verdict, VerdictProps};
-use tsunagu_ui::{pass_focus_on, title_text, unbroken};
+use tsunagu_ui::{title_text, unbroken, use_focus_successor};
 use yew::prelude::*;
 
 /// The controls that get the focus when the focused control disappears, in order of preference.
@@ -155,7 +155,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
     let announcement = announcement(&demo, &view, hint.as_deref(), lang);
     let (figure, feedback) = (use_node_ref(), use_node_ref());
     use_feedback_in_view(feedback.clone(), demo.actions);
-    pass_focus_on(
+    use_focus_successor(
         figure.clone(),
         FOCUS_SUCCESSORS.map(AttrValue::Static).into(),
     );
