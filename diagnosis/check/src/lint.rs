@@ -179,6 +179,12 @@ pub(crate) fn remove_duplicates(mistakes: &mut Vec<Mistake<'_>>, findings: &mut 
     });
 }
 
+/// Splits settings into their names and values, which may be paths.
+fn setting_words(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|c: char| !c.is_alphanumeric() && !"/._-".contains(c));
+    words.filter(|word| !word.is_empty())
+}
+
 /// Returns the candidate that is most similar to `name`, if it could be a misspelling of it.
 fn misspelling_of<'c>(name: &str, candidates: impl Iterator<Item = &'c str>) -> Option<&'c str> {
     let name = name.to_ascii_lowercase();

@@ -1,7 +1,7 @@
 //! Finds the well-known databases whose data is not on their PVC, is shared by two pods, or cannot
 //! be initialized.
 
-use super::Mistake;
+use super::{Mistake, setting_words};
 use crate::explain::describe;
 use crate::fix;
 use crate::report::{Certainty, CheckRule, Step};
@@ -275,7 +275,7 @@ impl<'m> Server<'m> {
             .map(String::from)
             .chain(files);
         let text = Vec::from_iter(texts).join(" ");
-        let words = text.split(|c: char| !c.is_alphanumeric() && !"/._-".contains(c));
+        let words = setting_words(&text);
         let words = Vec::from_iter(
             words
                 .map(|word| word.trim_start_matches('-'))

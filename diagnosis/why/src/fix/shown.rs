@@ -154,10 +154,10 @@ impl Checker<'_, '_> {
         let plans = expand_rules(self.index, diagnostic);
         let usual = plans.first().filter(|it| it.rule.is_some()).cloned();
         let mut working = Vec::from_iter(plans.into_iter().map(|it| self.keep_data(it)));
-        if let Some((usual, Err(lost))) = usual.zip(working.first().cloned()) {
+        if let Some((usual, Err(lost))) = usual.zip(working.first()) {
             let has_others = !diagnostic.also_affected.is_empty();
             let deletion = catalog::without_rollout(usual, &self.located(), has_others);
-            let result = deletion.map_or(Err(lost), |it| self.keep_data(it));
+            let result = deletion.map_or_else(|| Err(lost.clone()), |it| self.keep_data(it));
             let is_all = working.iter().flatten().all(|(it, _)| it.rule.is_some());
             working[0] = match result {
                 Err(lost) if is_all => Ok(self.check(catalog::withheld(&lost))),

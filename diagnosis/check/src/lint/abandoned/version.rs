@@ -1,7 +1,7 @@
 //! A workload before or after an upgrade, and what its settings say about where its data is.
 
 use super::container_named;
-use crate::lint::{database, volumes};
+use crate::lint::{database, setting_words, volumes};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use tsunagu_convert::manifests::group;
@@ -78,9 +78,8 @@ impl<'m> Version<'m> {
         let container = container_named(self.workload, container).unwrap_or_default();
         let fields = ["command", "args", "env"].map(|it| self.workload.leaves(&container.join(it)));
         let texts = fields.iter().flat_map(|it| it.values());
-        let words =
-            texts.flat_map(|it| it.split(|c: char| !c.is_alphanumeric() && !"/._-".contains(c)));
-        let words = Vec::from_iter([""].into_iter().chain(words.filter(|it| !it.is_empty())));
+        let words = texts.flat_map(|it| setting_words(it));
+        let words = Vec::from_iter([""].into_iter().chain(words));
         let settings = words.array_windows().filter(|[_, it]| it.starts_with('/'));
         settings
             .map(|&[name, path]| (name.into(), path.into()))
