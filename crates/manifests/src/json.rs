@@ -169,6 +169,14 @@ fn number(text: &str) -> Option<serde_json::Value> {
 #[cfg(test)]
 mod tests {
     #[test]
+    fn a_byte_order_mark_stays_only_inside_a_value() {
+        let text = "\u{feff}a: \"x\u{feff}y\"\n\u{feff}---\r\u{feff}b: |\n  \u{feff}id,name\n";
+        let documents = super::parse_like_kubectl(text).ok().expect("valid YAML");
+        assert_eq!(documents[0].value["a"], "x\u{feff}y");
+        assert_eq!(documents[1].value["b"], "\u{feff}id,name\n");
+    }
+
+    #[test]
     fn only_plain_scalars_have_types() {
         for (yaml, json) in [
             (

@@ -112,6 +112,18 @@ fn lists_are_streamed_among_other_output() {
 }
 
 #[test]
+fn each_of_several_lists_may_start_with_a_byte_order_mark() {
+    let [yaml, json, storage] = plain_lists();
+    for lists in [[&yaml, &storage], [&json, &storage], [&storage, &json]] {
+        let marked = lists.map(|list| format!("\u{feff}{list}")).concat();
+        let clean = lists.map(String::as_str).concat();
+        for batch_bytes in [0, usize::MAX] {
+            assert_eq!(summary(&marked, batch_bytes), summary(&clean, 0));
+        }
+    }
+}
+
+#[test]
 fn the_fields_before_api_version_belong_to_the_list() {
     let (items, _) = YAML.split_once("kind: List").expect("a kind");
     for fields in [
