@@ -140,8 +140,7 @@ impl<'s> Index<'s> {
     pub fn is_spare(&self, volume: &Volume) -> bool {
         let mut keys = volume.topology.iter().flat_map(|it| &it.value);
         let class = non_empty(&volume.class).and_then(|it| self.observed.classes.get("", it));
-        !volume.meta.name.starts_with("pvc-")
-            && (class.is_some() || keys.any(|(key, _)| key == HOSTNAME))
+        volume.seems_static() && (class.is_some() || keys.any(|(key, _)| key == HOSTNAME))
     }
 
     /// Returns whether a PVC has a StorageClass with a provisioner, or may have, and does not ask
