@@ -11,6 +11,7 @@ mod patterns;
 mod scheduler;
 #[cfg(test)]
 mod tests;
+pub(crate) mod vocabulary;
 
 pub use kind::{Fault, FilterReason, MessageKind};
 pub use scheduler::{ReportedReason, reasons, rules_out_storage};
@@ -26,11 +27,15 @@ const RPC_ERROR: &str = "rpc error: code = {_} desc = {error}";
 /// An unclassified error with fewer bytes than this is assumed to be truncated.
 const MIN_ERROR_LEN: usize = 12;
 
+/// Returns the text between the placeholders of a pattern.
+fn literals(pattern: &str) -> impl Iterator<Item = &str> {
+    let parts = pattern.split('{');
+    parts.map(|part| part.split_once('}').map_or(part, |(_, literal)| literal))
+}
+
 /// Returns the longest literal in a pattern. A text that does not contain it cannot match.
-fn longest_literal(pattern: &'static str) -> &'static str {
-    pattern
-        .split('{')
-        .map(|part| part.split_once('}').map_or(part, |(_, literal)| literal))
+fn longest_literal(pattern: &str) -> &str {
+    literals(pattern)
         .max_by_key(|literal| literal.len())
         .unwrap_or_default()
 }

@@ -85,7 +85,7 @@ pub struct ObservedState {
     pub forbidden: Vec<Kind>,
     /// Whether a YAML or JSON document is truncated, malformed or too large to be read completely.
     pub has_incomplete_document: bool,
-    /// Whether a row of a table is among the [`Self::unparsed_lines`].
+    /// Whether a row of a table, or a part of one, could not be read.
     pub has_unreadable_row: bool,
     /// Whether a warning event is so damaged that its reason or its message could not be read.
     pub has_unreadable_warning: bool,

@@ -3,6 +3,7 @@
 //! precedes it.
 
 use super::field::{strip_none, update};
+use super::table::is_valid_name;
 use crate::observed::{
     Attachment, Claim, Fact, Kind, Mount, MountSource, Node, NodeStatus, Object, ObservedState,
     ObservedTime, Owner, Pod, PodStatus, StorageClass, Table, TextFact, Topology, Volume, fact,
@@ -403,9 +404,13 @@ impl<'e, 't> Description<'e, 't> {
     fn read_node_pods(&self, node: &str, pods: &mut Table<Pod>) {
         for row in self.multiline_value("Non-terminated Pods") {
             let mut cells = row.value.split_ascii_whitespace();
-            // Unlike the header, the row of a pod has resource amounts such as `100m (5%)`.
+            // Unlike the header, the row of a pod has resource amounts such as `100m (5%)`. The rest
+            // of a wrapped row has no names before them.
             if row.value.contains("%)")
                 && let (Some(namespace), Some(name)) = (cells.next(), cells.next())
+                && is_valid_name(namespace)
+                && is_valid_name(name)
+                && cells.next().is_some_and(|amount| !amount.starts_with('('))
             {
                 let pod = pods.entry(namespace, name, row.line);
                 pod.node = fact(node, row.line);

@@ -81,17 +81,17 @@ pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
     Some((event, rest.trim()))
 }
 
-/// Returns whether a row ends before its Message column. Returns `None` if it is no event row.
-pub(crate) fn lacks_message(row: &str) -> Option<bool> {
-    let (_, rest) = parse_row(row, 0)?;
-    let previous = row
-        .trim_end()
-        .strip_suffix(rest)?
+/// Returns whether a row ends before its Message column. `rest` is what [`parse_row`] took for the
+/// message.
+pub(crate) fn lacks_message(row: &str, rest: &str) -> bool {
+    let columns = row.trim_end().strip_suffix(rest).unwrap_or_default();
+    let previous = columns
         .split_ascii_whitespace()
-        .last()?;
+        .next_back()
+        .unwrap_or_default();
     // As in `external-resizer disk.csi.example`, or in the start of `(x3 over 2m)`.
     let may_be_source = rest.split(' ').count() <= 2 && !rest.starts_with(char::is_uppercase);
-    Some(rest.is_empty() || may_be_source && parse_age(previous.trim_end_matches(')')).is_some())
+    rest.is_empty() || may_be_source && parse_age(previous.trim_end_matches(')')).is_some()
 }
 
 /// Returns whether an event reports that an operation has failed, and ends within its first word.

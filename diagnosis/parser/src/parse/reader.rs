@@ -212,7 +212,11 @@ impl<'t> Reader<'t> {
             self.position += 1;
         } else if let Some(header) = Header::parse(text) {
             self.position += 1;
-            self.read_table(&header);
+            if header.is_events() {
+                self.read_event_table();
+            } else {
+                self.read_table(&header);
+            }
         } else if starts_description(line) {
             self.read_description();
         } else {

@@ -1,10 +1,8 @@
 //! Parses `kubectl get` tables, with all or some of their columns, and with or without a header.
 
-use super::event;
 use super::field::{strip_none, update};
-use crate::message::Message;
 use crate::observed::{
-    ClaimStatus, Event, Fact, Kind, Object, ObservedState, ObservedTime, Snapshot, Table, TextFact,
+    ClaimStatus, Fact, Kind, Object, ObservedState, ObservedTime, Snapshot, Table, TextFact,
     VolumeStatus, Workload, fact, parsed,
 };
 use crate::syntax::time::parse_age;
@@ -15,7 +13,7 @@ pub(crate) struct Header {
     /// The offset and name of each column. Spaces and hyphens are removed from the names.
     columns: Vec<(usize, String)>,
     /// Whether the padding between columns was collapsed to single spaces.
-    collapsed: bool,
+    pub(crate) collapsed: bool,
     /// The kind of the rows whose names have no `kind/` prefix.
     kind: Kind,
 }
@@ -30,6 +28,14 @@ const TWO_WORD_COLUMNS: &[&str] = &[
     "READINESS GATES",
     "OS IMAGE",
 ];
+
+/// The columns of the tables that are read, without spaces and hyphens.
+const COLUMNS: &str = "NAME NAMESPACE AGE LABELS READY STATUS RESTARTS IP NODE NOMINATEDNODE \
+    READINESSGATES VOLUME CAPACITY ACCESSMODES STORAGECLASS VOLUMEATTRIBUTESCLASS VOLUMEMODE \
+    RECLAIMPOLICY CLAIM REASON ROLES VERSION INTERNALIP EXTERNALIP OSIMAGE KERNELVERSION \
+    CONTAINERRUNTIME PROVISIONER VOLUMEBINDINGMODE ALLOWVOLUMEEXPANSION ATTACHER PV ATTACHED \
+    ATTACHREQUIRED READYTOUSE SOURCEPVC UPTODATE AVAILABLE DESIRED CONTAINERS IMAGES SELECTOR \
+    LASTSEEN FIRSTSEEN COUNT TYPE OBJECT SUBOBJECT SOURCE MESSAGE";
 
 /// The columns whose cells can be empty, starting with the one that is empty most often.
 const OPTIONAL_COLUMNS: &[&str] = &[
@@ -78,6 +84,20 @@ impl Header {
     /// Returns whether this is a table of events.
     pub(crate) fn is_events(&self) -> bool {
         self.kind == Kind::Event
+    }
+
+    /// Returns where each column starts.
+    pub(crate) fn offsets(&self) -> Vec<usize> {
+        self.columns.iter().map(|(offset, _)| *offset).collect()
+    }
+
+    /// Counts the columns that are not among the [`COLUMNS`].
+    pub(crate) fn unknown_columns(&self) -> usize {
+        let is_known = |name: &str| COLUMNS.split(' ').any(|known| known == name);
+        self.columns
+            .iter()
+            .filter(|(_, name)| !is_known(name))
+            .count()
     }
 
     /// Splits a row into cells, each with the name of its column.
@@ -151,6 +171,17 @@ impl Header {
     fn has(&self, column: &str) -> bool {
         self.columns.iter().any(|(_, name)| name == column)
     }
+}
+
+/// Returns whether a line below a header has more of its names.
+pub(crate) fn is_rest_of_header(text: &str) -> bool {
+    let is_allowed = |byte: u8| byte.is_ascii_uppercase() || b" -()".contains(&byte);
+    text.bytes().all(is_allowed) && text.contains(char::is_alphabetic)
+}
+
+/// Returns whether a line stands for rows that were left out.
+pub(crate) fn is_elision(line: &str) -> bool {
+    line.contains("...") || line.contains('…')
 }
 
 /// Returns whether a word is the status of a PVC, a PV or a node, or a READY cell such as `1/2`.
@@ -241,8 +272,6 @@ fn split_cells(line: &str, collapsed: bool) -> Vec<(usize, String)> {
 pub(crate) enum Row {
     /// An object with this kind and name was recorded.
     Object(Kind, String),
-    /// The row is an event.
-    Event(Box<Event>),
     /// An object was recorded, but the row does not show a valid status for it.
     Damaged,
     /// The line is not a row.
@@ -250,14 +279,14 @@ pub(crate) enum Row {
 }
 
 /// Returns whether a word is a valid Kubernetes name, optionally with a `kind/` prefix.
-fn is_valid_name(word: &str) -> bool {
+pub(super) fn is_valid_name(word: &str) -> bool {
     word.starts_with(|c: char| c.is_ascii_lowercase() || c.is_ascii_digit())
         && word.bytes().all(|byte| {
             byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"-./:".contains(&byte)
         })
 }
 
-/// Parses a row and records its object in `observed`. An event is returned instead of recorded.
+/// Parses a row and records its object in `observed`.
 ///
 /// `number` is the line number, and `namespace` is used if the row has no NAMESPACE column.
 pub(crate) fn parse_row(
@@ -267,17 +296,6 @@ pub(crate) fn parse_row(
     namespace: &str,
     observed: &mut ObservedState,
 ) -> Row {
-    if header.kind == Kind::Event {
-        let Some((mut event, message)) = event::parse_row(line, number) else {
-            return Row::Unrecognized;
-        };
-        event.message = Message::from_event(&event.reason, message);
-        if event.namespace.is_empty() {
-            event.namespace = namespace.into();
-        }
-        return Row::Event(Box::new(event));
-    }
-
     let cells = Cells {
         header,
         values: header.split_row(line),

@@ -19,12 +19,23 @@ const KIND_PREFIXES: [&str; 9] = [
     "limit",
 ];
 
+/// Returns whether a character is no part of a word or a hyphenated name.
+pub(crate) fn is_word_separator(c: char) -> bool {
+    !c.is_ascii_alphanumeric() && c != '-'
+}
+
+/// Returns the word that ends at a line break and the one that starts there. Either may be empty.
+pub(crate) fn fragments<'t>(before: &'t str, after: &'t str) -> (&'t str, &'t str) {
+    (
+        before.rsplit(is_word_separator).next().unwrap_or_default(),
+        after.split(is_word_separator).next().unwrap_or_default(),
+    )
+}
+
 /// Returns whether the line break between `before` and `after` is inside a UUID, the name of a
 /// kind, or a hyphenated name that also occurs unbroken in either text.
 pub(crate) fn splits_word(before: &str, after: &str) -> bool {
-    let is_separator = |c: char| !c.is_ascii_alphanumeric() && c != '-';
-    let start = before.rsplit(is_separator).next().unwrap_or_default();
-    let end = after.split(is_separator).next().unwrap_or_default();
+    let (start, end) = fragments(before, after);
     let word = format!("{start}{end}");
     if start.is_empty() || end.is_empty() || word.len() < MIN_WORD_LEN {
         return false;

@@ -1,11 +1,26 @@
-//! Tests `describe` output that was double-spaced or wrapped on its way to the user.
+//! Tests output that was double-spaced or wrapped on its way to the user.
 
-use crate::support::{all_cases, assert_contains, diagnose, report};
+use crate::support::{Case, all_cases, assert_contains, case, cases_in, diagnose, report, sample};
+use serde_json::Value;
 use tsunagu_why::{Cause, Resolution};
 
-/// Returns the names and texts of the inputs that consist of descriptions with events.
+/// Returns the names and texts of the inputs that have tables, descriptions or events.
+fn inputs(cases: &[Case]) -> Vec<(String, String)> {
+    let inputs = cases.iter().flat_map(|case| {
+        let inputs = case.inputs().into_iter();
+        inputs.map(|input| (format!("{}, {}", case.name, input.format), input.text))
+    });
+    Vec::from_iter(inputs.filter(|(_, text)| {
+        let has_output = ["Events:", "NAME ", "LAST SEEN"]
+            .iter()
+            .any(|it| text.contains(it));
+        has_output && !text.contains("apiVersion")
+    }))
+}
+
+/// Returns the inputs that consist of descriptions with events.
 fn descriptions() -> Vec<(String, String)> {
-    let text = |case: &crate::support::Case| {
+    let text = |case: &Case| {
         let sections = ["describe-pod", "describe-pvc", "paste"].map(|name| case.section(name));
         Vec::from_iter(sections.into_iter().flatten()).join("\n\n")
     };
@@ -18,6 +33,23 @@ fn descriptions() -> Vec<(String, String)> {
         text.contains("\nEvents:") && !text.contains("NAME ") && !text.contains("apiVersion")
     });
     inputs
+}
+
+/// Returns the whole answer, without the line numbers that it cites.
+fn answer(input: &str) -> Value {
+    fn remove_lines(value: &mut Value) {
+        match value {
+            Value::Object(fields) => {
+                fields.retain(|key, _| !key.ends_with("lines"));
+                fields.values_mut().for_each(remove_lines);
+            }
+            Value::Array(items) => items.iter_mut().for_each(remove_lines),
+            _ => {}
+        }
+    }
+    let mut answer = serde_json::to_value(report(input)).unwrap();
+    remove_lines(&mut answer);
+    answer
 }
 
 fn verdicts(input: &str) -> Vec<(String, Cause, Resolution)> {
@@ -84,6 +116,89 @@ fn a_reflowed_description_gets_the_diagnosis_of_the_original() {
 }
 
 #[test]
+fn recorded_output_that_a_terminal_broke_gets_the_whole_answer_of_the_original() {
+    let inputs = inputs(&cases_in("recorded"));
+    assert!(inputs.len() > 100);
+    for (name, text) in sample(inputs) {
+        let expected = answer(&text);
+        for width in [70, 80, 93, 100, 117, 120] {
+            assert_eq!(
+                answer(&wrap(&text, width, false)),
+                expected,
+                "{name}, at {width}"
+            );
+        }
+    }
+}
+
+#[test]
+fn breaks_in_padding_and_single_breaks_keep_the_whole_answer() {
+    for (name, widths) in [
+        ("synthetic/configmap-key-missing", &[80, 163][..]),
+        ("field/E01", &[117][..]),
+        ("synthetic/zone-conflict-during-scale-up", &[117][..]),
+        ("field/G33", &[141][..]),
+        (
+            "synthetic/dead-node-description-lists-old-pod",
+            &[80, 171][..],
+        ),
+        ("synthetic/multi-attach-old-node-not-shown", &[163, 193][..]),
+    ] {
+        let text = case(name).text();
+        for width in widths {
+            assert_eq!(
+                answer(&wrap(&text, *width, false)),
+                answer(&text),
+                "{name}, at {width}"
+            );
+        }
+    }
+}
+
+#[test]
+fn wrapping_brings_no_good_news() {
+    let has_good_news = |text: &str| {
+        let mut resolutions = verdicts(text)
+            .into_iter()
+            .map(|(.., resolution)| resolution);
+        resolutions.any(|it| matches!(it, Resolution::Healthy | Resolution::SelfResolving))
+    };
+    let cases = Vec::from_iter(all_cases().into_iter().chain(cases_in("field")));
+    for (name, text) in sample(inputs(&cases)).filter(|(_, text)| !has_good_news(text)) {
+        for (width, at_space) in [
+            (72, true),
+            (80, true),
+            (80, false),
+            (117, false),
+            (150, false),
+        ] {
+            assert!(
+                !has_good_news(&wrap(&text, width, at_space)),
+                "{name}, at {width}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_line_of_a_message_is_not_joined_to_the_longest_one() {
+    for (first, second) in [
+        ("exit status 1", "mke2fs 1.46.6"),
+        ("send request failed", "caused by: EOF"),
+        ("exit status 32", "Mounting command: mount"),
+    ] {
+        let input = format!(
+            "Events:\n  Warning  FailedMount  4s  kubelet  MountVolume.SetUp failed for volume \"data\" : {first}\n{second}\n"
+        );
+        let observed = tsunagu_parser::read(&input);
+        assert_contains(
+            &observed.events[0].message.text,
+            &format!("{first} {second}"),
+        );
+    }
+}
+
+#[test]
 fn evidence_cites_the_lines_of_a_double_spaced_input() {
     let input = double(
         "Name:  data\nStorageClass:  dsik\nStatus:  Pending\nVolume:\nUsed By:  db\nEvents:\n  Warning  ProvisioningFailed  15s  persistentvolume-controller  storageclass.storage.k8s.io \"dsik\" not found\n",
@@ -115,14 +230,52 @@ fn a_warning_that_cannot_be_read_withholds_good_news() {
     }
 }
 
-#[test]
-fn a_wrapped_table_withholds_good_news() {
-    let input = "\
-NAME    READY   STATUS    RESTARTS   AGE   IP           NOD\nE
-web-0   1/1     Running   0          9d    10.42.0.17   elm\n-1
-web-1   1/1     Running   0          9d    10.42.1.17   elm\n-2
+const WIDE_PODS: &str = "\
+NAME    READY   STATUS    RESTARTS   AGE   IP           NODE     NOMINATED NODE   READINESS GATES
+web-0   1/1     Running   0          9d    10.42.0.17   elm-1    <none>           <none>
+web-1   1/1     Running   0          9d    10.42.1.17   elm-22   <none>           <none>
 ";
-    assert_contains(&diagnose(input).outlook, "could not be read");
+
+fn nodes(input: &str) -> Vec<String> {
+    let observed = tsunagu_parser::read(input);
+    assert!(!observed.has_unreadable_row, "{input}");
+    let nodes = observed.pods.iter().filter_map(|pod| pod.node.as_ref());
+    Vec::from_iter(nodes.map(|node| node.value.clone()))
+}
+
+#[test]
+fn a_table_is_joined_at_any_width() {
+    for width in 40..100 {
+        assert_eq!(
+            nodes(&wrap(WIDE_PODS, width, false)),
+            ["elm-1", "elm-22"],
+            "at {width}"
+        );
+    }
+}
+
+#[test]
+fn a_node_name_is_joined_where_no_header_is_broken() {
+    let (_, rows) = WIDE_PODS.split_once('\n').unwrap();
+    assert_eq!(nodes(&wrap(rows, 59, false)), ["elm-1", "elm-22"]);
+    let table = "\
+NAME    READY   STATUS    RESTARTS   AGE   IP           NODE
+web-0   1/1     Running   0          9d    10.42.0.17   worker-1
+web-1   1/1     Running   0          9d    10.42.1.17   worker-2
+";
+    assert_eq!(nodes(&wrap(table, 62, false)), ["worker-1", "worker-2"]);
+    assert_eq!(nodes(&format!("{table}thanks\n")), ["worker-1", "worker-2"]);
+}
+
+#[test]
+fn a_table_that_cannot_be_joined_withholds_good_news() {
+    let input = "\
+NAME   STATUS    VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE
+logs   Bound     pv-1     1Gi        RWO            standard       9d
+data   Pending                                      standard       9d
+";
+    let observed = tsunagu_parser::read(&wrap(input, 42, true));
+    assert!(observed.has_unreadable_row && observed.listed.is_empty());
 }
 
 #[test]

@@ -43,11 +43,13 @@ impl<'t> Reader<'t> {
             && !self.ends_description(line, !entries.is_empty())
         {
             let text: &'t str = &line.text;
-            self.position += 1;
             is_in_events |= text.starts_with("Events:");
-            if let Some(event) = self.read_event(line) {
+            if let Some(event) = self.read_event() {
                 events.push(event);
-            } else if let Some(entry) = describe::parse_entry(text, line.number) {
+                continue;
+            }
+            self.position += 1;
+            if let Some(entry) = describe::parse_entry(text, line.number) {
                 // The value on an unterminated last line may be truncated.
                 if !self.unterminated || self.position < self.lines.len() {
                     entries.push(entry);

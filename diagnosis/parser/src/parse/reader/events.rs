@@ -62,25 +62,29 @@ impl Reader<'_> {
         (text, last_line)
     }
 
-    /// Parses `line`, which has been consumed, as an event, and reads its continuation lines.
-    pub(super) fn read_event(&mut self, line: &Line<'_>) -> Option<Event> {
+    /// Reads the event that starts at the current line, if any, with its continuation lines.
+    pub(super) fn read_event(&mut self) -> Option<Event> {
+        let line = self.lines.get(self.position)?;
         let mut row = line.text.clone();
-        while event::lacks_message(&row)?
-            && let Some(next) = self.lines.get(self.position)
-            && !self.starts_other_output(next)
-        {
-            row.to_mut().extend(["  ", next.trimmed()]);
+        loop {
+            let (mut event, message) = event::parse_row(&row, line.number)?;
             self.position += 1;
+            if let Some(next) = self.lines.get(self.position)
+                && event::lacks_message(&row, message)
+                && !self.starts_other_output(next)
+            {
+                row.to_mut().extend(["  ", next.trimmed()]);
+                continue;
+            }
+            let (message, _) = self.read_continuation(message);
+            event.message = Message::from_event(&event.reason, &message);
+            event.lines.1 = self.last_read_line();
+            return Some(event);
         }
-        let (mut event, message) = event::parse_row(&row, line.number)?;
-        let (message, _) = self.read_continuation(message);
-        event.message = Message::from_event(&event.reason, &message);
-        event.lines.1 = self.last_read_line();
-        Some(event)
     }
 
     /// Returns the number of the last input line that has been read and is not blank.
-    pub(super) fn last_read_line(&self) -> u32 {
+    fn last_read_line(&self) -> u32 {
         let next = self
             .lines
             .get(self.position)
@@ -88,15 +92,6 @@ impl Reader<'_> {
         let read = &self.input[..self.input.len() - from_line(self.input, next).len()];
         let last = read.iter().rfind(|line| !line.text.is_empty());
         last.map_or(0, |line| line.number)
-    }
-
-    /// Adds an event from a table, together with any lines that its message wraps onto.
-    pub(super) fn add_wrapped_event(&mut self, mut event: Event) {
-        if let (text, Some(last_line)) = self.read_continuation(&event.message.text) {
-            event.message = Message::from_event(&event.reason, &text);
-            event.lines.1 = last_line;
-        }
-        self.add_event(event);
     }
 
     pub(super) fn add_event(&mut self, mut event: Event) {

@@ -3,7 +3,7 @@
 use super::Reader;
 use crate::message::MessageKind;
 use crate::observed::{Event, Kind};
-use crate::parse::table::{self, Header, Row};
+use crate::parse::table::{self, Header, Row, is_elision, is_rest_of_header};
 use crate::parse::{event, reflow};
 use crate::syntax::lines::Line;
 use crate::syntax::prompt::is_shell_command;
@@ -18,20 +18,36 @@ struct RowSummary {
 }
 
 impl Reader<'_> {
-    /// Reads the rows below a table header.
+    /// Reads the rows below the header of a table of events.
+    pub(super) fn read_event_table(&mut self) {
+        let first_event = self.observed.events.len();
+        while let Some(line) = self.lines.get(self.position)
+            && !is_shell_command(&line.text)
+            && let Some(mut event) = self.read_event()
+        {
+            if event.namespace.is_empty() {
+                event.namespace.clone_from(&self.namespace);
+            }
+            self.add_event(event);
+            // If other output follows the table, its last events were not cut off.
+            self.observed.all_events_complete |= self.is_followed_by_other_output();
+        }
+        infer_namespace(&mut self.observed.events[first_event..]);
+    }
+
+    /// Reads the rows below the header of a table of objects.
     pub(super) fn read_table(&mut self, header: &Header) {
         let mut kinds: BTreeMap<Kind, RowSummary> = BTreeMap::new();
         let mut names = HashSet::new();
         let mut last_row = None;
-        let first_event = self.observed.events.len();
+        let mut is_wrapped = false;
         let rejected_count = self.rejected_rows.len();
         while let Some(line) = self.lines.get(self.position)
             && !line.text.is_empty()
             && !is_shell_command(&line.text)
         {
             // The last cell of an unterminated line may be truncated.
-            let unterminated =
-                self.unterminated && self.position + 1 == self.lines.len() && !header.is_events();
+            let unterminated = self.unterminated && self.position + 1 == self.lines.len();
             let text = if unterminated {
                 line.text
                     .trim_end()
@@ -54,15 +70,6 @@ impl Reader<'_> {
                     names.insert(name.clone());
                     last_row = Some((kind, name));
                 }
-                Row::Event(event) => {
-                    self.position += 1;
-                    self.add_wrapped_event(*event);
-                    // If other output follows the table, its last events were not cut off.
-                    if self.is_followed_by_other_output() {
-                        self.observed.all_events_complete = true;
-                    }
-                    continue;
-                }
                 Row::Damaged => {
                     self.rejected_rows.push(line.number);
                     self.unparsed.push(line.number);
@@ -72,19 +79,23 @@ impl Reader<'_> {
                     if header.resembles_row(text) && event::parse_row(text, line.number).is_none() {
                         self.rejected_rows.push(line.number);
                     }
-                    self.observed.has_unreadable_row |= self.is_rest_of_row(header, line);
+                    is_wrapped = is_rest_of_header(text) && kinds.is_empty()
+                        || self.is_rest_of_row(header, line);
                     break;
                 }
             }
             self.position += 1;
         }
-        infer_namespace(&mut self.observed.events[first_event..]);
         if self.position + 1 >= self.lines.len() && !self.list_follows {
             self.observed.last_row = last_row;
         }
 
-        let is_elided = self.lines.get(self.position).is_some_and(is_elision);
-        let lacks_rows = is_elided || self.rejected_rows.len() > rejected_count;
+        let is_elided = self
+            .lines
+            .get(self.position)
+            .is_some_and(|line| is_elision(&line.text));
+        self.observed.has_unreadable_row |= is_wrapped;
+        let lacks_rows = is_elided || is_wrapped || self.rejected_rows.len() > rejected_count;
         for (kind, rows) in kinds {
             // A single row may be the result of a request by name.
             let is_list =
@@ -108,7 +119,7 @@ impl Reader<'_> {
         });
         header.resembles_row(&row.text)
             && (is_repeated || reflow::has_usual_width(above))
-            && !is_elision(line)
+            && !is_elision(&line.text)
             && !self.starts_other_output(line)
     }
 
@@ -130,11 +141,6 @@ impl Reader<'_> {
             });
         }
     }
-}
-
-/// Returns whether a line stands for rows that were left out.
-fn is_elision(line: &Line<'_>) -> bool {
-    line.text.contains("...") || line.text.contains('…')
 }
 
 /// Infers the namespace of an event table without a NAMESPACE column from the messages that name

@@ -44,10 +44,12 @@ impl<'t> Reader<'t> {
             {
                 break;
             }
-            self.position += 1;
-            if let Some(event) = self.read_event(line) {
+            if let Some(event) = self.read_event() {
                 self.add_event(event);
-            } else if let Some(event) = event::parse_log_line(text, line.number) {
+                continue;
+            }
+            self.position += 1;
+            if let Some(event) = event::parse_log_line(text, line.number) {
                 self.add_event(event);
             } else if let Some(header) = table::infer_header(text) {
                 table::parse_row(
