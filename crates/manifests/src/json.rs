@@ -10,7 +10,7 @@
 
 use crate::FieldPath;
 use crate::tree::{Value, YamlNode};
-use crate::yaml::{Loader, SyntaxError, without_byte_order_marks};
+use crate::yaml::{Loader, SyntaxError};
 use std::fmt::{self, Display};
 
 /// A document of a YAML stream.
@@ -82,6 +82,15 @@ pub fn parse_like_kubectl(text: &str) -> Result<Vec<Document>, Malformed> {
             .and_then(|_| unescape_apostrophes(&text, &error));
         text = repaired.ok_or_else(|| Malformed::new(&text, error))?;
     }
+}
+
+/// Removes the byte order mark that each of several concatenated files starts with. Elsewhere in a
+/// line, the same character is part of a value.
+fn without_byte_order_marks(text: &str) -> String {
+    let lines = text.split_inclusive(['\n', '\r']);
+    lines
+        .map(|line| line.trim_start_matches('\u{feff}'))
+        .collect()
 }
 
 /// Replaces `\'` in the double-quoted string at which an error is, if there is any.

@@ -6,7 +6,7 @@
 /// ```
 /// use tsunagu_manifests::prompt::strip;
 ///
-/// for prompt in ["$", "%", "me@box:~/a$", "[root@box ~]#", "me@mac a %", "(env) me@box$", "(env)me@box~$", "[me@box a b]$", "bash-4.2$", "/ #", r"PS C:\>"] {
+/// for prompt in ["$", "%", "me@box:~/a$", "[root@box ~]#", "me@mac a %", "(env) me@box$", "bash-4.2$", "/ #", r"PS C:\>"] {
 ///     assert_eq!(strip(&format!("{prompt} ls # a")), Some("ls # a"));
 /// }
 /// for line in ["# ls", "$HOME/a", "echo a@b # c", "A=a@b ls # c", "- me@box # a", "a@b: c # d", "\"$@\" # a"] {
@@ -23,18 +23,17 @@ pub fn strip(line: &str) -> Option<&str> {
                 ends_word.then_some((&line[..start], sign, rest))
             })?;
     // A virtual environment puts its name in parentheses first.
-    let mut before = before.trim();
-    while let Some((_, after)) = before.strip_prefix('(').and_then(|it| it.split_once(')')) {
-        before = after.trim_start();
-    }
-    let words = Vec::from_iter(before.split_whitespace().take(3));
+    let words = before
+        .split_whitespace()
+        .skip_while(|word| word.starts_with('(') && word.ends_with(')'));
+    let words = Vec::from_iter(words.take(3));
     let is_prompt = match (&words[..], sign) {
         (["PS", ..], ">") => true,
         ([], "#") | (_, ">") => false,
         ([] | ["/" | "~"], _) => true,
         ([shell], _) if shell.starts_with("bash-") || shell.starts_with("sh-") => true,
         ([login] | [login, _], _) => is_login(login),
-        ([login, ..], _) => before.starts_with('[') && before.ends_with(']') && is_login(login),
+        _ => false,
     };
     is_prompt.then(|| rest.trim_start())
 }
@@ -48,9 +47,7 @@ fn is_login(word: &str) -> bool {
                 .all(|c| c.is_alphanumeric() || "-_.".contains(c))
     };
     let word = word.strip_prefix('[').unwrap_or(word);
-    let login = word
-        .split_once([':', '~', ']'])
-        .map_or(word, |(login, _)| login);
+    let login = word.split_once(':').map_or(word, |(login, _)| login);
     !word.ends_with(':')
         && login
             .split_once('@')

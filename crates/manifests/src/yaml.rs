@@ -70,19 +70,6 @@ fn contains(ranges: &[Range<Position>], position: Position) -> bool {
         .is_some_and(|range| range.contains(&position))
 }
 
-/// Removes the byte order mark that each of several concatenated files starts with. The same
-/// character inside a value stays.
-#[must_use]
-pub fn without_byte_order_marks(text: &str) -> String {
-    let parts = text.split_inclusive('\u{feff}').map(|part| {
-        let starts_file = |before: &&str| before.is_empty() || before.ends_with(['\n', '\r', '}']);
-        part.strip_suffix('\u{feff}')
-            .filter(starts_file)
-            .unwrap_or(part)
-    });
-    parts.collect()
-}
-
 /// The values that were discarded because their key occurs again later in the same mapping. They
 /// are indexed by the line and the name of the key's last occurrence, whose value is kept.
 pub type Duplicates = HashMap<(u32, String), Vec<YamlNode<'static>>>;

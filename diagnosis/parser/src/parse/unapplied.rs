@@ -7,7 +7,6 @@ use crate::syntax::document::{Document, split_concatenated};
 use crate::syntax::tree::{Value, YamlNode, parse_scalar};
 use crate::syntax::yaml::{
     Duplicates, Loader, SyntaxError, mention_special_space, replace_unsupported,
-    without_byte_order_marks,
 };
 use std::fmt;
 use std::ops::Range;
@@ -60,7 +59,8 @@ pub struct ManifestFile {
 #[must_use]
 pub fn parse(file: &str, text: &str) -> ManifestFile {
     let file: Arc<str> = file.into();
-    let text = without_byte_order_marks(text);
+    // A chart can include a file with a byte order mark anywhere, and no check depends on one.
+    let text = text.replace('\u{feff}', "");
     let text = replace_unsupported(&text);
     let source = Source {
         file: &file,

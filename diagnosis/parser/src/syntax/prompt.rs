@@ -1,7 +1,5 @@
 //! Recognizes shell prompts and the commands that follow them.
 
-use tsunagu_manifests::prompt;
-
 /// Common shell prompts. A line that contains only a prompt ends the previous command's output.
 pub(crate) const PROMPTS: [&str; 4] = ["$", "#", "%", "❯"];
 
@@ -79,10 +77,14 @@ fn is_command_prefix(word: &str) -> bool {
 /// Returns whether a line is a prompt followed by any command, such as `root@node-a:~# dmesg`, or
 /// a command that is recognized without a prompt.
 pub(crate) fn is_shell_command(text: &str) -> bool {
-    // Output can start with the other prompts, as `% Total` does.
+    // `user@host:~/dir$ ` or `[user@host dir]# `.
     let has_user_prompt = || {
-        let names_user = |command: &str| text[..text.len() - command.len()].contains('@');
-        !text.starts_with(' ') && prompt::strip(text).is_some_and(names_user)
+        let Some((prompt, rest)) = text.split_once(['$', '#']) else {
+            return false;
+        };
+        let is_one_word =
+            !prompt.contains(' ') || (prompt.starts_with('[') && prompt.ends_with(']'));
+        prompt.contains('@') && is_one_word && rest.starts_with(' ')
     };
     let starts = ["$ ", "❯ ", "export KUBECONFIG=", "unset KUBECONFIG"];
     starts.iter().any(|start| text.starts_with(start))
