@@ -77,7 +77,8 @@ fn is_command_prefix(word: &str) -> bool {
 /// Returns whether a line is a prompt followed by any command, such as `root@node-a:~# dmesg`, or
 /// a command that is recognized without a prompt.
 pub(crate) fn is_shell_command(text: &str) -> bool {
-    // `user@host:~/dir$ ` or `[user@host dir]# `.
+    // `user@host:~/dir$ ` or `[user@host dir]# `, with any decoration. The playground has to be
+    // stricter, because it runs what follows a prompt.
     let has_user_prompt = || {
         let Some((prompt, rest)) = text.split_once(['$', '#']) else {
             return false;
@@ -90,4 +91,22 @@ pub(crate) fn is_shell_command(text: &str) -> bool {
     starts.iter().any(|start| text.starts_with(start))
         || has_user_prompt()
         || command(text).is_some()
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_login_prompt_may_be_decorated() {
+        for prompt in [
+            "me@corp.example@box:~$",
+            r"CORP\me@box:~$",
+            "[10:01 me@box ~]$",
+            "root@box[~]#",
+        ] {
+            assert!(
+                super::is_shell_command(&format!("{prompt} dmesg")),
+                "{prompt}"
+            );
+        }
+    }
 }
