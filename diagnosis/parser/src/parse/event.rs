@@ -24,6 +24,9 @@ pub(crate) fn new_event(kind: Kind, namespace: &str, name: &str, lines: Lines) -
 /// Parses an event row in the column layout of any kubectl version, with or without a header.
 /// Returns the event and its unparsed message.
 pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
+    if !line.contains("Normal") && !line.contains("Warning") {
+        return None;
+    }
     let words: Vec<&str> = line
         .split_ascii_whitespace()
         .take(MAX_LEADING_WORDS)

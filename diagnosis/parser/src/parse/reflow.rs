@@ -1,6 +1,7 @@
 //! Restores the lines that kubectl printed, after a mail program or a chat has put blank lines
 //! below each, or a terminal has broken them at its width.
 
+mod commands;
 mod descriptions;
 mod spacing;
 mod tables;
@@ -26,6 +27,7 @@ pub(super) fn restore<'l, 't>(lines: &'l [Line<'t>]) -> Cow<'l, [Line<'t>]> {
     for step in [
         restore_brackets,
         spacing::remove,
+        commands::join,
         tables::join,
         descriptions::join,
     ] {
@@ -40,11 +42,13 @@ pub(super) fn restore<'l, 't>(lines: &'l [Line<'t>]) -> Cow<'l, [Line<'t>]> {
 fn restore_brackets<'t>(lines: &[Line<'t>]) -> Option<Vec<Line<'t>>> {
     let mut restored = None;
     for (index, [above, line]) in (1..).zip(lines.array_windows()) {
-        if line.raw.starts_with('>')
-            && ["<none", "<unset"]
-                .iter()
-                .any(|it| above.text.ends_with(it))
-        {
+        let is_open = || {
+            above
+                .text
+                .trim_end_matches(char::is_alphabetic)
+                .ends_with('<')
+        };
+        if line.raw.starts_with('>') && !above.raw.starts_with('>') && is_open() {
             restored.get_or_insert_with(|| lines.to_vec())[index].text = line.raw.into();
         }
     }

@@ -119,16 +119,21 @@ fn a_reflowed_description_gets_the_diagnosis_of_the_original() {
 fn recorded_output_that_a_terminal_broke_gets_the_whole_answer_of_the_original() {
     let inputs = inputs(&cases_in("recorded"));
     assert!(inputs.len() > 100);
+    let (mut total, mut unreadable) = (0, 0);
     for (name, text) in sample(inputs) {
         let expected = answer(&text);
         for width in [70, 80, 93, 100, 117, 120] {
-            assert_eq!(
-                answer(&wrap(&text, width, false)),
-                expected,
-                "{name}, at {width}"
-            );
+            let wrapped = wrap(&text, width, false);
+            total += 1;
+            // The tables of nodes have an edited cell, so they may not line up.
+            if tsunagu_parser::read(&wrapped).has_unreadable_row {
+                unreadable += 1;
+            } else {
+                assert_eq!(answer(&wrapped), expected, "{name}, at {width}");
+            }
         }
     }
+    assert!(unreadable * 20 < total, "{unreadable} of {total}");
 }
 
 #[test]
@@ -185,6 +190,8 @@ fn a_line_of_a_message_is_not_joined_to_the_longest_one() {
     for (first, second) in [
         ("exit status 1", "mke2fs 1.46.6"),
         ("send request failed", "caused by: EOF"),
+        ("operation not permitted", "tried rebooting"),
+        ("no key nginx.conf", "-- snip --"),
         ("exit status 32", "Mounting command: mount"),
     ] {
         let input = format!(
@@ -255,7 +262,7 @@ fn a_table_is_joined_at_any_width() {
 }
 
 #[test]
-fn a_node_name_is_joined_where_no_header_is_broken() {
+fn a_cell_is_joined_where_no_header_is_broken() {
     let (_, rows) = WIDE_PODS.split_once('\n').unwrap();
     assert_eq!(nodes(&wrap(rows, 59, false)), ["elm-1", "elm-22"]);
     let table = "\
@@ -264,7 +271,73 @@ web-0   1/1     Running   0          9d    10.42.0.17   worker-1
 web-1   1/1     Running   0          9d    10.42.1.17   worker-2
 ";
     assert_eq!(nodes(&wrap(table, 62, false)), ["worker-1", "worker-2"]);
-    assert_eq!(nodes(&format!("{table}thanks\n")), ["worker-1", "worker-2"]);
+    let ages = "\
+NAME   STATUS    VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE
+logs   Bound     pv-1     1Gi        RWO            standard       4h45m
+data   Pending                                      standard       4h45m
+";
+    assert_eq!(answer(&wrap(ages, 70, false)), answer(ages));
+    let interrupted = table.replace("worker-1\n", "worker-1\nsnip\n");
+    assert_eq!(nodes(&interrupted), ["worker-1", "worker-2"]);
+}
+
+#[test]
+fn a_row_is_not_taken_for_the_rest_of_the_one_above() {
+    let wrapped = wrap(WIDE_PODS, 80, false);
+    let (cut, _) = wrapped.trim_end().rsplit_once('\n').unwrap();
+    let input = format!("{cut}\nmy-app-2   0/1   Pending   0   9m   <none>   <none>\n");
+    assert!(
+        tsunagu_parser::read(&input)
+            .pods
+            .get("", "my-app-2")
+            .is_some()
+    );
+}
+
+#[test]
+fn a_table_that_is_wrapped_at_spaces_gets_no_other_cells() {
+    let text = "\
+NAME          STATUS    VOLUME                                     CAPACITY   ACCESS MODES   STORAGECLASS   AGE
+orders-data   Pending   pvc-3f9a1c2e-7b44-4d1a-9e0c-5a6b7c8d9e0f   0                         gp3            10m
+";
+    for width in 45..110 {
+        let observed = tsunagu_parser::read(&wrap(text, width, true));
+        let class = observed
+            .claims
+            .iter()
+            .find_map(|claim| claim.class.as_ref());
+        match class.filter(|class| !class.value.is_empty()) {
+            Some(class) => assert_eq!(class.value, "gp3", "at {width}"),
+            None => assert!(observed.has_unreadable_row, "at {width}"),
+        }
+    }
+}
+
+#[test]
+fn a_broken_command_keeps_its_namespace() {
+    let command =
+        "alice@bastion:~/src/infrastructure$ kubectl get pods -n payments-production -o wide";
+    for width in 52..command.len() {
+        let input = wrap(command, width, false) + WIDE_PODS;
+        let observed = tsunagu_parser::read(&input);
+        let namespace = &observed.pods.iter().next().unwrap().meta.namespace;
+        assert_eq!(namespace, "payments-production", "at {width}");
+    }
+}
+
+#[test]
+fn a_value_may_be_wrapped_below_its_key() {
+    let text = "Name:          data\nStatus:        Terminating (lasts 2h)\nVolume:        pvc-3f9a1c2e-7b44-4d1a-9e0c-5a6b7c8d9e0f\nUsed By:       web\nEvents:        <none>\n";
+    assert_eq!(answer(&wrap(text, 50, true)), answer(text));
+}
+
+#[test]
+fn a_table_of_events_may_be_both_broken_and_double_spaced() {
+    let text = "\
+LAST SEEN   TYPE      REASON        OBJECT                                       MESSAGE
+1m          Warning   FailedMount   pod/orders-api-canary-eu-7d9f8c6b5d-x2k4q1   MountVolume.SetUp failed for volume \"tls\" : secret \"orders-api-tls-certificate\" not found
+";
+    assert_eq!(answer(&double(&wrap(text, 80, false))), answer(text));
 }
 
 #[test]

@@ -10,6 +10,9 @@ use crate::parse::{event, free_text};
 use crate::syntax::lines::Line;
 use crate::syntax::prompt::{PROMPTS, is_shell_command};
 
+/// The length from which a word below an empty field is its value, which did not fit after the key.
+const MIN_WRAPPED_VALUE_LEN: usize = 20;
+
 impl<'t> Reader<'t> {
     /// Whether `line`, the current line, ends the `kubectl describe` output of an object.
     fn ends_description(&self, line: &Line<'_>, has_entries: bool) -> bool {
@@ -54,6 +57,12 @@ impl<'t> Reader<'t> {
                 if !self.unterminated || self.position < self.lines.len() {
                     entries.push(entry);
                 }
+            } else if let Some(entry) = entries.last_mut()
+                && entry.value.is_empty()
+                && text.len() >= MIN_WRAPPED_VALUE_LEN
+                && !text.contains(' ')
+            {
+                entry.value = text;
             } else if !text.is_empty() {
                 self.observed.has_unreadable_warning |= is_in_events
                     && event::resembles_warning(text)

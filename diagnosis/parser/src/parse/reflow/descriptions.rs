@@ -1,7 +1,9 @@
 //! Joins the fields and events that a terminal has broken at its width, even inside words. The
 //! reader itself joins an event that is wrapped at spaces, or between its columns.
 
-use super::{MIN_WIDTH, USUAL_WIDTHS, blocks, is_inside_word, starts_description, width};
+use super::{
+    MIN_WIDTH, USUAL_WIDTHS, blocks, is_command, is_inside_word, starts_description, width,
+};
 use crate::message::vocabulary::is_known_word;
 use crate::parse::{describe, event};
 use crate::syntax::lines::Line;
@@ -77,7 +79,7 @@ fn terminal_widths(blocks: &[Block<'_, '_>]) -> Vec<usize> {
             }
             // A capital starts another line of the message, and the columns of an event are padded.
             let is_between_words =
-                !below.text.starts_with(char::is_uppercase) && !lacks_message(above);
+                !below.text.starts_with(char::is_uppercase) && !ends_between_columns(above);
             let next_word = below.text.split(' ').next().unwrap_or_default();
             *scores.entry(block.widest).or_default() += match block.widest.checked_sub(width(above))
             {
@@ -107,12 +109,15 @@ fn score_break(above: &str, below: &str, occurs: impl Fn(&str) -> bool) -> i32 {
         .next()
         .is_some_and(|word| word.rfind('"') == Some(0));
     let is_in_name = start.len() > 1 && start.ends_with('-')
+        || above.ends_with('/') && !end.is_empty()
         || below
             .strip_prefix(['-', '.'])
             .is_some_and(|rest| rest.starts_with(char::is_alphanumeric));
     let ends_word = start.len() > 2 && is_known_word(start)
         || start.parse::<u8>().is_ok() && end.starts_with(char::is_alphabetic);
     let starts_word = end.len() > 1 && is_known_word(end);
+    let is_letter = |word: &str| matches!(word.as_bytes(), [b'b'..=b'h' | b'j'..=b'z']);
+    let ends_generated_name = end == below && end.contains('-') && end.contains(char::is_numeric);
     let is_capitalized = end.starts_with(char::is_uppercase);
     match is_inside_word(above, below) {
         Some(true) => 2,
@@ -123,12 +128,13 @@ fn score_break(above: &str, below: &str, occurs: impl Fn(&str) -> bool) -> i32 {
         None if ends_word && starts_word && !is_capitalized => 0,
         None if is_known_word(&word) || occurs(&word) => 2,
         None if ends_word || starts_word => 0,
-        None if is_capitalized => 1,
-        None => 2,
+        None if is_letter(start) || is_letter(end) || ends_generated_name => 2,
+        // Two unknown words may as well be the end of the output and a remark below it.
+        None => 1,
     }
 }
 
-fn lacks_message(line: &Line<'_>) -> bool {
+fn ends_between_columns(line: &Line<'_>) -> bool {
     event::parse_row(&line.text, line.number)
         .is_some_and(|(_, rest)| event::lacks_message(&line.text, rest))
 }
@@ -149,7 +155,9 @@ pub(super) fn join<'t>(lines: &[Line<'t>]) -> Option<Vec<Line<'t>>> {
         for [above, line] in block.lines.array_windows() {
             let gap = limit.and_then(|limit| limit.checked_sub(width(above)));
             match (gap, joined.last_mut()) {
-                (Some(gap @ 0..=1), Some(last)) if is_continuation(line) => {
+                (Some(gap @ 0..=1), Some(last))
+                    if is_continuation(line) && !is_command(&above.text) =>
+                {
                     let has_space =
                         gap == 1 || is_inside_word(&above.text, &line.text) == Some(false);
                     let space = if has_space { " " } else { "" };

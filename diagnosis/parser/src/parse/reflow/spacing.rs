@@ -1,7 +1,7 @@
 //! Removes the blank lines that a mail program or a chat has put below each line.
 
 use super::{MIN_WIDTH, has_usual_width, starts_description, width};
-use crate::parse::table::Header;
+use crate::parse::table::{Header, is_rest_of_header};
 use crate::syntax::lines::Line;
 
 /// Leaves out the blank lines inside double-spaced output. Returns `None` if there are none.
@@ -16,7 +16,9 @@ pub(super) fn remove<'t>(lines: &[Line<'t>]) -> Option<Vec<Line<'t>>> {
         // kubectl prints no blank line below a header, nor below most fields.
         let spaced = texts.array_windows().filter(|[above, below]| {
             let is_start = starts_description(above) || Header::parse(&above.text).is_some();
-            is_start && has_columns(below) && !below.text.starts_with("Name:")
+            is_start
+                && (has_columns(below) || is_rest_of_header(&below.text))
+                && !below.text.starts_with("Name:")
         });
         let Some(spacing) = spaced.map(|pair| gap(pair).len()).min() else {
             continue;

@@ -6,6 +6,9 @@ use crate::syntax::lines::Line;
 
 /// The spaces that kubectl prints after the widest cell of a column.
 const GUTTER: usize = 3;
+/// These bound the padding that joining adds to a row.
+const MAX_WIDTH: usize = 400;
+const MAX_HEADER_LINES: usize = 8;
 
 /// Returns the lines with each table's rows joined, or `None` if no table is broken.
 pub(super) fn join<'t>(lines: &[Line<'t>]) -> Option<Vec<Line<'t>>> {
@@ -14,13 +17,11 @@ pub(super) fn join<'t>(lines: &[Line<'t>]) -> Option<Vec<Line<'t>>> {
     let is_from_terminal = attempts
         .iter()
         .flat_map(|(_, it)| it)
-        .any(|it| it.shows_terminal);
+        .any(|it| it.has_cut_word);
     let blocks = Vec::from_iter(attempts.into_iter().map(|(block, attempt)| {
         let sound = attempt.filter(|it| it.misaligned_rows == 0 || is_from_terminal);
-        (
-            block,
-            sound.map(|it| it.lines).or_else(|| join_node_names(block)),
-        )
+        let joined = sound.map(|it| it.lines).or_else(|| join_node_names(block));
+        (block, joined)
     }));
     let is_broken = blocks.iter().any(|(_, joined)| joined.is_some());
     is_broken.then(|| {
@@ -39,101 +40,72 @@ fn join_table<'t>(block: &[Line<'t>]) -> Option<Attempt<'t>> {
         .iter()
         .take_while(|line| is_rest_of_header(&line.text));
     let (header, rows) = block.split_at(1 + rests.count());
-    let table = Table {
-        header,
-        rows,
-        first_offsets: start.offsets(),
-    };
-    let overhangs = widest > width(&block[0]) && !start.is_events();
-    let limits = match header {
-        _ if widest < MIN_WIDTH => return None,
+    let limits = match header.len() {
+        _ if !(MIN_WIDTH..=MAX_WIDTH).contains(&widest) => return None,
+        1 if !start.is_events() && has_cut_last_cells(&block[0], rows, widest) => widest..=widest,
         // The spaces at the end of a line are lost, so the break may have been in a gutter.
-        [_, _, ..] => widest..=widest + GUTTER,
-        _ if overhangs && table.has_cut_last_cell(widest) => widest..=widest,
+        2..=MAX_HEADER_LINES => widest..=widest + GUTTER,
         _ => return None,
     };
-    let attempts = limits.filter_map(|limit| table.join(limit));
+    let attempts = limits.filter_map(|limit| Attempt::new(header, rows, limit));
     attempts.min_by_key(|it| (it.unknown_columns, it.misaligned_rows))
 }
 
-/// The lines of a table that may be broken.
-struct Table<'l, 't> {
-    header: &'l [Line<'t>],
-    rows: &'l [Line<'t>],
-    /// Where the columns before the first break start.
-    first_offsets: Vec<usize>,
+/// Returns whether rows are broken at `limit`, although their header is not. One stray word is no
+/// sign of that.
+fn has_cut_last_cells(header: &Line<'_>, rows: &[Line<'_>], limit: usize) -> bool {
+    let mut cuts = rows
+        .array_windows()
+        .filter(|[above, below]| width(above) == limit && is_rest_of_name(&below.text));
+    cuts.next().is_some_and(|[above, _]| {
+        has_usual_width(above) && limit > width(header) || cuts.next().is_some()
+    })
 }
 
 /// A table that has been joined at some width.
 struct Attempt<'t> {
-    /// Whether a line starts with padding or a column's name is cut, which wrapping at spaces avoids.
-    shows_terminal: bool,
     lines: Vec<Line<'t>>,
+    /// Whether the name of a column is broken, which only a terminal does.
+    has_cut_word: bool,
     unknown_columns: usize,
     misaligned_rows: usize,
 }
 
-impl<'t> Table<'_, 't> {
-    /// Returns whether a line has a cell in each of the first `count` columns.
-    fn fills_columns(&self, line: &Line<'_>, count: usize) -> bool {
-        let Some([first, others @ ..]) = self.first_offsets.get(..count) else {
-            return false;
-        };
-        line.indent() == *first
-            && cell_offsets(line)
-                .take(others.len())
-                .eq(others.iter().copied())
-    }
-
-    /// Returns whether a row is broken at `limit`, although the header is not. One word below the
-    /// table is no sign of that.
-    fn has_cut_last_cell(&self, limit: usize) -> bool {
-        self.rows
-            .array_windows()
-            .enumerate()
-            .any(|(index, [above, below])| {
-                let next = self.rows.get(index + 2);
-                width(above) == limit
-                    && is_rest_of_name(&below.text)
-                    && (has_usual_width(above)
-                        || next.is_some_and(|row| self.fills_columns(row, 2)))
-            })
-    }
-
-    fn join(&self, limit: usize) -> Option<Attempt<'t>> {
-        let mut lines = vec![concatenate(self.header, limit)];
+impl<'t> Attempt<'t> {
+    fn new(header_lines: &[Line<'t>], mut rows: &[Line<'t>], limit: usize) -> Option<Self> {
+        let mut lines = vec![concatenate(header_lines, limit)];
         let header = Header::parse(&lines[0].text).filter(|header| !header.collapsed)?;
-        let offsets = header.offsets();
-        let min_pieces = offsets.last()? / limit + 1;
-        let mut pieces = self.header.iter().chain(self.rows);
-        let shows_terminal = pieces.any(|line| line.indent() > self.header[0].indent())
-            || self
-                .header
-                .array_windows()
-                .any(|[line, _]| width(line) == limit);
-        // The words of a message tell more about its breaks than the columns do.
-        let leaves_rows = header.is_events() && !shows_terminal;
+        let columns = header.offsets();
+        let min_pieces = columns.last()? / limit + 1;
+        let unknown_columns = header.unknown_columns();
+        let spaced = Header::parse(&concatenate(header_lines, limit + 1).text)?;
+        let has_cut_word = spaced.unknown_columns() > unknown_columns;
+        let starts_row = |line: &Line<'_>| {
+            let is_aligned = matches!(columns[..], [first, second, third, ..]
+                if line.indent() == first && cell_offsets(line).take(2).eq([second, third]));
+            is_aligned || infer_header(&line.text).is_some() || is_elision(&line.text)
+        };
         let is_piece = |(count, [above, line]): &(usize, &[Line<'_>; 2])| {
             let continues_cell = width(above) + 1 >= limit
                 && !line.text.contains("   ")
                 && (header.is_events() || width(line) < limit);
-            (*count < min_pieces || continues_cell)
-                && !leaves_rows
-                && !self.fills_columns(line, 3)
-                && !is_elision(&line.text)
+            (*count < min_pieces || continues_cell) && !starts_row(line)
         };
-        let mut rest = self.rows;
-        while !rest.is_empty() {
-            let count = 1 + (1..).zip(rest.array_windows()).take_while(is_piece).count();
-            lines.push(concatenate(rest.split_off(..count)?, limit));
+        // The words of a message tell more about its breaks than the columns do.
+        if header.is_events() && !has_cut_word {
+            lines.extend_from_slice(std::mem::take(&mut rows));
+        }
+        let mut misaligned_rows = 0;
+        while !rows.is_empty() {
+            let count = 1 + (1..).zip(rows.array_windows()).take_while(is_piece).count();
+            let row = concatenate(rows.split_off(..count)?, limit);
+            misaligned_rows += usize::from(is_misaligned(&row, &columns));
+            lines.push(row);
         }
         Some(Attempt {
-            shows_terminal,
-            unknown_columns: header.unknown_columns(),
-            misaligned_rows: lines
-                .iter()
-                .filter(|row| is_misaligned(row, &offsets))
-                .count(),
+            has_cut_word,
+            unknown_columns,
+            misaligned_rows: misaligned_rows + usize::from(is_misaligned(&lines[0], &columns)),
             lines,
         })
     }
@@ -153,13 +125,15 @@ fn cell_offsets(line: &Line<'_>) -> impl Iterator<Item = usize> {
     })
 }
 
-/// Returns whether a cell of a row starts outside the columns, or reaches into a gutter.
+/// Returns whether a cell of a row starts outside the columns, reaches into a gutter, or is the last
+/// one before the last column.
 fn is_misaligned(row: &Line<'_>, columns: &[usize]) -> bool {
     let mut cells = cell_offsets(row).take_while(|offset| Some(offset) <= columns.last());
     let gutter = |column: &usize| row.text.get(column.checked_sub(GUTTER)?..*column);
     let mut gutters = columns.iter().filter_map(gutter);
     row.text.contains("  ")
-        && (cells.any(|offset| !columns.contains(&offset))
+        && (Some(&row.text.len()) <= columns.last()
+            || cells.any(|offset| !columns.contains(&offset))
             || gutters.any(|it| !it.trim().is_empty()))
 }
 
