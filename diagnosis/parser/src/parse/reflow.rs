@@ -68,7 +68,8 @@ fn blocks<'l, 't>(lines: &'l [Line<'t>]) -> impl Iterator<Item = &'l [Line<'t>]>
 
 /// Returns whether a line is a command. A leading `k` may also be the end of a word, such as `disk`.
 fn is_command(text: &str) -> bool {
-    let is_verb = |word| ["get", "describe", "logs", "events", "delete"].contains(&word);
+    const VERBS: &str = "get describe logs events delete apply create edit patch scale rollout exec top config drain";
+    let is_verb = |word| VERBS.split(' ').any(|verb| verb == word);
     is_shell_command(text) && (!text.starts_with("k ") || text.split(' ').any(is_verb))
 }
 

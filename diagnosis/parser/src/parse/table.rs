@@ -279,7 +279,7 @@ pub(crate) enum Row {
 }
 
 /// Returns whether a word is a valid Kubernetes name, optionally with a `kind/` prefix.
-pub(super) fn is_valid_name(word: &str) -> bool {
+pub(crate) fn is_valid_name(word: &str) -> bool {
     word.starts_with(|c: char| c.is_ascii_lowercase() || c.is_ascii_digit())
         && word.bytes().all(|byte| {
             byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"-./:".contains(&byte)

@@ -318,7 +318,7 @@ fn a_broken_command_keeps_its_namespace() {
     let command =
         "alice@bastion:~/src/infrastructure$ kubectl get pods -n payments-production -o wide";
     for width in 52..command.len() {
-        let input = wrap(command, width, false) + WIDE_PODS;
+        let input = wrap(&format!("{command}\n{WIDE_PODS}"), width, false);
         let observed = tsunagu_parser::read(&input);
         let namespace = &observed.pods.iter().next().unwrap().meta.namespace;
         assert_eq!(namespace, "payments-production", "at {width}");
@@ -326,9 +326,43 @@ fn a_broken_command_keeps_its_namespace() {
 }
 
 #[test]
+fn a_remark_is_no_part_of_a_command_a_field_or_an_event() {
+    let command = "alice@bastion:~/src/infrastructure$ kubectl get pods -n payments";
+    for remark in ["output:", "gives", "<snip>", "^C"] {
+        let observed = tsunagu_parser::read(&format!("{command}\n{remark}\n{WIDE_PODS}"));
+        assert_eq!(observed.commands, ["kubectl get pods -n payments"]);
+    }
+    let claim = "Name:  data\nStorageClass:  disk\nStatus:  Pending\nVolume:\n";
+    for remark in ["------------------------", "https://example.com/issues/1"] {
+        assert_eq!(verdicts(&format!("{claim}{remark}\n")), verdicts(claim));
+    }
+    let event = "Events:\n  Warning  FailedAttachVolume  3m  attachdetach-controller  Multi-Attach error for volume \"pv-1\" Volume is already used by pod(s) web-6c8d7f9b54-q2xzt\n";
+    for remark in ["k apply -f web.yaml", "web-7f5b9c6d88-m4wkr", "thanks"] {
+        let observed = tsunagu_parser::read(&format!("{event}{remark}\n"));
+        let mut words = observed.events[0].message.text.split(' ');
+        assert!(words.any(|word| word == "web-6c8d7f9b54-q2xzt"), "{remark}");
+    }
+}
+
+#[test]
 fn a_value_may_be_wrapped_below_its_key() {
     let text = "Name:          data\nStatus:        Terminating (lasts 2h)\nVolume:        pvc-3f9a1c2e-7b44-4d1a-9e0c-5a6b7c8d9e0f\nUsed By:       web\nEvents:        <none>\n";
     assert_eq!(answer(&wrap(text, 50, true)), answer(text));
+}
+
+#[test]
+fn a_table_of_events_may_be_broken_inside_the_name_of_an_object() {
+    let text = case("recorded/pvc-without-consumer")
+        .section("events")
+        .unwrap()
+        .to_owned();
+    for width in 60..75 {
+        assert_eq!(
+            answer(&wrap(&text, width, false)),
+            answer(&text),
+            "at {width}"
+        );
+    }
 }
 
 #[test]

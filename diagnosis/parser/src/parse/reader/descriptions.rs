@@ -5,12 +5,12 @@ use super::events::object_in_message;
 use crate::message::{Message, MessageKind};
 use crate::observed::FreeText;
 use crate::parse::describe::{self, Entry};
-use crate::parse::table::Header;
+use crate::parse::table::{Header, is_valid_name};
 use crate::parse::{event, free_text};
 use crate::syntax::lines::Line;
 use crate::syntax::prompt::{PROMPTS, is_shell_command};
 
-/// The length from which a word below an empty field is its value, which did not fit after the key.
+/// The length from which a name below an empty field is its value, which did not fit after the key.
 const MIN_WRAPPED_VALUE_LEN: usize = 20;
 
 impl<'t> Reader<'t> {
@@ -60,7 +60,8 @@ impl<'t> Reader<'t> {
             } else if let Some(entry) = entries.last_mut()
                 && entry.value.is_empty()
                 && text.len() >= MIN_WRAPPED_VALUE_LEN
-                && !text.contains(' ')
+                && is_valid_name(text)
+                && !text.contains(':')
             {
                 entry.value = text;
             } else if !text.is_empty() {

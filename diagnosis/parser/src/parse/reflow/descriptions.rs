@@ -5,6 +5,7 @@ use super::{
     MIN_WIDTH, USUAL_WIDTHS, blocks, is_command, is_inside_word, starts_description, width,
 };
 use crate::message::vocabulary::is_known_word;
+use crate::observed::Kind;
 use crate::parse::{describe, event};
 use crate::syntax::lines::Line;
 use crate::syntax::wrap::{fragments, is_word_separator};
@@ -104,34 +105,51 @@ fn terminal_widths(blocks: &[Block<'_, '_>]) -> Vec<usize> {
 fn score_break(above: &str, below: &str, occurs: impl Fn(&str) -> bool) -> i32 {
     let (start, end) = fragments(above, below);
     let word = [start, end].concat();
-    let is_quoted = above
-        .rsplit(' ')
-        .next()
-        .is_some_and(|word| word.rfind('"') == Some(0));
-    let is_in_name = start.len() > 1 && start.ends_with('-')
-        || above.ends_with('/') && !end.is_empty()
-        || below
-            .strip_prefix(['-', '.'])
-            .is_some_and(|rest| rest.starts_with(char::is_alphanumeric));
     let ends_word = start.len() > 2 && is_known_word(start)
         || start.parse::<u8>().is_ok() && end.starts_with(char::is_alphabetic);
     let starts_word = end.len() > 1 && is_known_word(end);
     let is_letter = |word: &str| matches!(word.as_bytes(), [b'b'..=b'h' | b'j'..=b'z']);
-    let ends_generated_name = end == below && end.contains('-') && end.contains(char::is_numeric);
-    let is_capitalized = end.starts_with(char::is_uppercase);
+    let leaves_letter = is_letter(start) || is_letter(end) && !below[1..].starts_with('.');
+    // As in `pap` and `er-5d7c9f8b66-b2lzq`. After a whole name, another one is a remark.
+    let ends_generated_name = end == below
+        && end.contains('-')
+        && end.contains(char::is_numeric)
+        && start.chars().all(char::is_alphabetic);
     match is_inside_word(above, below) {
         Some(true) => 2,
-        _ if is_quoted || is_in_name || below.starts_with([' ', ':', ',', ')']) => 2,
+        _ if is_at_punctuation(above, below) || is_in_object_cell(above, below) => 2,
         Some(false) => 0,
         None if start.is_empty() || end.is_empty() => 1,
         // `node affinity` is two words, although there is a `nodeAffinity`.
-        None if ends_word && starts_word && !is_capitalized => 0,
+        None if ends_word && starts_word && !end.starts_with(char::is_uppercase) => 0,
         None if is_known_word(&word) || occurs(&word) => 2,
         None if ends_word || starts_word => 0,
-        None if is_letter(start) || is_letter(end) || ends_generated_name => 2,
+        None if leaves_letter || ends_generated_name => 2,
         // Two unknown words may as well be the end of the output and a remark below it.
         None => 1,
     }
+}
+
+/// Returns whether the punctuation at a break can neither end nor start a line of text.
+fn is_at_punctuation(above: &str, below: &str) -> bool {
+    let last = above.rsplit(' ').next().unwrap_or_default();
+    let next = below.split(' ').next().unwrap_or_default();
+    let is_name = |text: &str| text.starts_with(char::is_alphanumeric) && !text.ends_with(':');
+    last.rfind('"') == Some(0)
+        || last.len() > 1 && last.ends_with(['-', '/']) && is_name(next)
+        || next.strip_prefix(['-', '.']).is_some_and(is_name)
+        || below.starts_with([' ', ':', ',', ')'])
+}
+
+/// Returns whether a break is inside a cell such as `pod/web-0`, with another cell after it.
+fn is_in_object_cell(above: &str, below: &str) -> bool {
+    let (Some((_, start)), Some((end, _))) = (above.rsplit_once("  "), below.split_once("  "))
+    else {
+        return false;
+    };
+    let cell = [start, end].concat();
+    let kind = cell.split_once('/').map(|(kind, _)| Kind::from_name(kind));
+    !cell.contains(' ') && kind.is_some_and(|kind| kind != Kind::Other)
 }
 
 fn ends_between_columns(line: &Line<'_>) -> bool {
