@@ -125,8 +125,8 @@ fn cell_offsets(line: &Line<'_>) -> impl Iterator<Item = usize> {
     })
 }
 
-/// Returns whether a cell of a row starts outside the columns, reaches into a gutter, or is the last
-/// one before the last column.
+/// Returns whether a row ends before the last column, or has a cell that starts at no column or
+/// reaches into a gutter.
 fn is_misaligned(row: &Line<'_>, columns: &[usize]) -> bool {
     let mut cells = cell_offsets(row).take_while(|offset| Some(offset) <= columns.last());
     let gutter = |column: &usize| row.text.get(column.checked_sub(GUTTER)?..*column);
