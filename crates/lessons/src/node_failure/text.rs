@@ -28,7 +28,7 @@ texts! {
             "どの設定でも、停止を確かめずに移せば二重書き込みの危険がある。",
             "Moving a pod that may still be running always risks two writers.";
         DowntimeTakeaway:
-            "止まったと確かめられない限り、Kubernetes は待ち続ける。",
+            "Pod の停止を確認できない限り、Kubernetes は待ち続ける。",
             "Without proof that the pod has stopped, Kubernetes keeps waiting.";
         FailoverTakeaway:
             "最も速いのはテイントだが、電源が切れていると確かめてから使う。",
@@ -101,7 +101,7 @@ texts! {
         Taint: "「{control}」なら、もっと速くなるだろうか。", "Is “{control}” any faster?";
         Repair: "正攻法は「{control}」だ。", "The safe fix is “{control}”.";
         TwoWriters:
-            "生きているノードから強制的に移してみるには、「{control}」を選ぶ。",
+            "稼働中のノードから Pod を強制的に移すには、「{control}」を選ぶ。",
             "To force the move from a node that still runs, choose “{control}”.";
         Unaided:
             "放っておいても復旧するには、条件が 2 つ要る。その 1 つが「{control}」だ。",
@@ -141,7 +141,7 @@ texts! {
             "テイントで、node-a は停止したと宣言する。",
             "The taint declares that node-a is off.";
         NodeDeleted:
-            "Node は消え、その Pod は GC を待つ。",
+            "Node は消え、残った Pod は GC を待つ。",
             "The Node is gone, and its pod waits for garbage collection.";
         Returning:
             "node-a を復帰させ、Pod の状態を報告させる。",
@@ -210,19 +210,19 @@ texts! {
     /// The reason for a verdict.
     enum Reason {
         UniqueIdentity:
-            "同じ名前の Pod は 2 つ作れず、古い Pod の停止を確認できる node-a は応答しない。",
+            "同名の Pod は 2 つ作れず、古い Pod の停止は node-a にしか確認できない。",
             "Only one {pod} may exist, and only node-a can confirm that the old one stopped.";
         StillAttached:
             "古い Pod の停止を確認できないので、新しい Pod はボリュームを待ち続ける。",
             "The new pod waits for the volume, and only node-a can confirm that the old one stopped.";
         DetachTimerNeverStarts:
-            "5 分の猶予とデタッチの 6 分を足したくなるが、古い Pod が消えない限り、後者は始まらない。",
+            "5 分の猶予が過ぎても古い Pod は消えないので、6 分のデタッチ待ちはいつまでも始まらない。",
             "Not 5 min of toleration plus the 6 min detach timer: the old pod is never removed, so the timer never starts.";
         Unmanaged:
             "Deployment にも StatefulSet にも属さない Pod は再作成されない。",
             "A pod without a Deployment or StatefulSet is not recreated.";
         TooEarly:
-            "node-a がまだ Ready のうちに消したので、新しい Pod もそこに配置された。",
+            "node-a が Ready のうちに Pod を消したので、新しい Pod もそこに配置された。",
             "Too early: node-a was still Ready, so the new pod was scheduled there.";
         SharedVolume:
             "Kubernetes は node-a の復帰を {grace}待つ。共有ボリュームなら、その後すぐに起動できる。",
@@ -243,7 +243,7 @@ texts! {
             "テイントは node-a が止まったという宣言で、Kubernetes は確かめずに信じる。",
             "The taint declares that node-a is off, and Kubernetes trusts it without checking.";
         NodeDeleted:
-            "古い Pod が GC で消え、その {detach}後にデタッチされる。",
+            "古い Pod の GC から {detach}後に、ボリュームがデタッチされる。",
             "The old pod is garbage collected, and the volume is detached {detach} later.";
         NodeDeletedShared:
             "Node を削除すると、その Pod も GC される。",

@@ -31,7 +31,7 @@ texts! {
             "省略すればデフォルトのクラスになる。クラスのない PV が欲しければ \"\" と書く。",
             "Omitting the class selects the default. Only \"\" means no class.";
         NodeTakeaway:
-            "Pod のノードを考えて選ぶのは、WaitForFirstConsumer だけだ。",
+            "Pod のノードを見て PV を選ぶのは、WaitForFirstConsumer だけだ。",
             "Only WaitForFirstConsumer takes the pod's node into account.";
         PodSees: "Pod から見えるもの", "What the pod sees";
         NotBound: "未バインド", "not bound";
@@ -157,7 +157,7 @@ texts! {
             "合う PV がないので、PVC は Pending のまま待つ。",
             "No PV matches, so the PVC stays Pending.";
         Unsupported:
-            "このクラスでは作れないので、PVC は Pending のまま待つ。",
+            "このクラスでは PV を作れず、PVC は Pending のまま待つ。",
             "This class cannot provision ReadWriteMany, so the PVC stays Pending.";
         Invalid: "PVC 自体が拒否される。", "The PVC itself is rejected.";
         InvalidQuantity:
@@ -170,7 +170,7 @@ texts! {
     /// The reason for each outcome.
     enum Reason {
         BoundWhole:
-            "バインドは 1 対 1 なので、容量が余っても、ほかの PVC は使えない。",
+            "バインドは 1 対 1 なので、この PVC が PV を丸ごと占有する。",
             "Binding is one-to-one: the PVC gets the entire PV.";
         Fits:
             "サイズ、アクセスモード、クラスがすべて合う。",

@@ -21,7 +21,7 @@ texts! {
         Reserve: "UID を消す", "Remove the UID";
         Deleted: "削除済み", "deleted";
         Takeaway:
-            "Delete は PVC と一緒にデータを消す。残したければ、その前に Retain にしておく。",
+            "Delete は PVC と一緒にデータを消す。残したければ、先に Retain にしておく。",
             "Delete removes the data with the PVC. To keep the data, set Retain first.";
         RebindTitle: "残した PV を取り戻す", "Getting the PV back";
         RebindTakeaway:
@@ -62,7 +62,7 @@ texts! {
             "Pod を「削除」するまで、この PVC は消えない。",
             "This PVC stays until you “Delete” its pod.";
         Reserve:
-            "「UID を消す」と、pv-1 は名前だけで PVC を待つようになる。",
+            "「UID を消す」と、pv-1 は PVC を名前だけで照合するようになる。",
             "“Remove the UID”, so that pv-1 matches a PVC by name alone.";
         RecreateAgain: "あらためて、PVC を「再作成」してみよう。", "Now “Recreate” the PVC.";
     }
@@ -108,7 +108,7 @@ texts! {
     /// The reason for each state.
     enum Reason {
         Used:
-            "PVC「uploads」が、この PV にバインドされている。",
+            "PVC「uploads」が、pv-1 にバインドされている。",
             "PVC “uploads” is bound to pv-1.";
         Unused:
             "PV のバインド先は、Pod ではなく PVC だからだ。",
@@ -129,7 +129,7 @@ texts! {
             "Retain では、PVC がなくなっても PV は削除されない。",
             "With Retain, a PV outlives its PVC.";
         Recreated:
-            "pv-1 は古い PVC の UID を覚えていて、名前が同じでも別人として扱う。",
+            "pv-1 は古い PVC の UID を覚えていて、同名の新しい PVC を別物と見なす。",
             "pv-1 still refers to the old PVC. The new one has a different UID.";
         Available:
             "claimRef に名前だけが残り、次の PVC「uploads」を待っている。",
@@ -144,7 +144,7 @@ texts! {
             "PVC の削除は取り消せないが、PV のポリシーは PVC が消えるまで変更できる。",
             "The PVC's deletion cannot be canceled, but the PV's policy can change until the PVC is gone.";
         TooLate:
-            "PVC のない PV は、Delete ならその場で削除される。その後では手遅れだ。",
+            "Delete では、PVC を失った PV はすぐ削除される。その後では手遅れだ。",
             "With Delete, a PV without a PVC is deleted at once. After that, it is too late.";
     }
 }

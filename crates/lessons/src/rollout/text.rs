@@ -110,13 +110,13 @@ texts! {
             "共有ストレージと、同時に書かれても壊れないアプリが要る。",
             "The app must tolerate that, and the storage must be shared.";
         Recreate:
-            "古い Pod が消えてから作るので、新旧が同時に動くことはない。",
+            "古い Pod が消えてから新しい Pod を作るので、同時には動かない。",
             "The new pod is created only after the old one is gone, so they never overlap.";
         NoSurgeOtherNode:
             "maxUnavailable: 1 なので古い Pod が先に止まり、ボリュームが移る。",
             "maxUnavailable: 1 lets the old pod stop first, and the volume moves.";
         NoSurgeSameNode:
-            "新しい Pod は終了を待たないので、終了が遅いと同時に書き込む。",
+            "古い Pod の終了を待たないので、終了が遅いと新旧が同時に書き込む。",
             "The new pod does not wait, so a slow shutdown would mean two writers.";
     }
 }

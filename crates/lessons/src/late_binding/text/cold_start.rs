@@ -18,7 +18,7 @@ texts! {
     pub enum Label {
         Title: "ユーザーは何秒待つ？", "How long does each user wait?";
         Takeaway:
-            "プールは起動を速くするのではなく、先に済ませておく仕組みだ。",
+            "プールは Pod の起動を速めるのではなく、先に済ませておく。",
             "A warm pool does not start pods faster. It starts them in advance.";
         Cold: "プールなし", "No pool";
         ColdNote: "ユーザーが来てから Pod を起動する", "A pod is started when a user arrives";
@@ -94,7 +94,7 @@ texts! {
             "起動済みの Pod を受け取り、自分のボリュームをマウントするだけで済む。",
             "The user takes a running pod, and only the volume has to be mounted.";
         NewVolume:
-            "プールにあるのは Pod だけなので、ボリュームの作成を待つ。左側は、Pod の起動中に作り終える。",
+            "プールにボリュームはないので、ユーザーは作成を待つ。プールなしなら、Pod の起動中に作る。",
             "The pool has no volumes, so the user waits for provisioning. A cold start provisions as the pod starts.";
         Replacement:
             "来たときプールは空だったが、補充の Pod がすぐに起動した。",

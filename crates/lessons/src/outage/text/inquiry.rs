@@ -80,7 +80,7 @@ texts! {
             "注文は etcd を通らず、動いている Pod はそのまま動き続けるからだ。",
             "An order does not pass through etcd, and running pods keep running.";
         LoadBalancer:
-            "kubectl も同じ入口を通るので、止まればエラーになる。",
+            "ここが止まっていれば、同じ入口を通る kubectl も失敗する。",
             "kubectl uses it too, and would fail if it were down.";
         NodeReports:
             "ノードの報告が途絶えれば、Pod は Ready でなくなる。",

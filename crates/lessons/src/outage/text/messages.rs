@@ -48,7 +48,7 @@ texts! {
         Unnoticed: "ユーザーへの影響はない。", "Users are not affected.";
         Available: "アプリも API も使える。", "The apps and the API work.";
         PodsMissing:
-            "どれも使えるが、{apps} は Pod が足りない。",
+            "どのアプリも使えるが、{apps} は Pod が足りない。",
             "All apps are up, with pods missing from {apps}.";
         SomeRequestsFail:
             "API は使えるが、{apps} へのリクエストは一部が失敗する。",

@@ -39,7 +39,7 @@ texts! {
             "etcd が 1 台欠けると、何か止まるだろうか。「{part}」を押して止めてみよう。",
             "Does anything stop if one etcd member is down? Click “{part}” to switch it off.";
         NoQuorum:
-            "「{part}」も止めると、止まるのはどちらの流れだろう。",
+            "「{part}」も止めると、止まるのは注文か、kubectl か。",
             "Switch off “{part}” too. Do orders stop, or kubectl?";
         NotReplaced:
             "隣のノードは空いている。いま「{part}」が落ちたら、Pod は移るだろうか。",
@@ -97,7 +97,7 @@ texts! {
             "Pod は拠点 B にあり、拠点 A のロードバランサーからは届かない。",
             "The shop is in site B, which the load balancer cannot reach.";
         VpnSplitsEtcd:
-            "拠点 B には届かず、拠点 A に残る etcd だけでは過半数に足りない。",
+            "拠点 B は孤立し、拠点 A に残るメンバーだけでは過半数に足りない。",
             "Site B is cut off, and site A has too few members left for quorum.";
         StorageDown:
             "Pod はディスクを待ち続ける。etcd にボリュームの複製はない。",
@@ -109,7 +109,7 @@ texts! {
             "ノードは動かす Pod を API に問い合わせるので、クォーラムなしでは何も起動できない。",
             "A node asks the API which pods to run, so without quorum it starts none.";
         StuckNotReady:
-            "Pod は動いているが NotReady と記録されていて、クォーラムなしでは書き換えられない。",
+            "Pod は動いているが、NotReady という記録をクォーラムなしでは更新できない。",
             "The pod runs, but is recorded as NotReady, which cannot change without quorum.";
         NoNode:
             "Pod を置けるノードがない。ボリュームは拠点 B にあり、拠点 A のノードでは使えない。",

@@ -13,7 +13,7 @@ texts! {
     pub enum Label {
         Title: "3 台あれば、1 つ壊れても平気？", "Do 3 members survive any one failure?";
         Takeaway:
-            "3 台あっても、2 台が同じものに頼っていれば、それ 1 つで止まる。",
+            "3 台中 2 台が同じものに頼っていれば、その故障でクラスターが止まる。",
             "If two of three members depend on one thing, that thing can stop the cluster.";
     }
 }

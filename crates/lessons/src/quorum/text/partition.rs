@@ -85,7 +85,7 @@ texts! {
         WriteFails: "{member} からは書き込めない。", "The write through {member} fails.";
         CannotLead: "{member} はリーダーになれない。", "{member} cannot become the leader.";
         NoSecondCluster:
-            "site-b は {total} 票中 1 票でリーダーを選べないので、別のクラスターにもならない。",
+            "site-b は {total} 票中 1 票しかなくリーダーを選べないため、別クラスターにはならない。",
             "With 1 of {total} votes, site-b cannot elect a leader, so it never becomes a second cluster.";
         WriteHangs: "書き込みは終わらない。", "The write hangs.";
         NoTransfer: "いまはリーダーを移せない。", "Leadership cannot be transferred now.";
@@ -93,7 +93,7 @@ texts! {
             "{member} には 2 票目が届かず、site-a はまだ後任を選んでいない。",
             "{member} gets no second vote, and site-a has not elected a leader yet.";
         NoSecondVote:
-            "{member} はまだリーダーのつもりで受け付けるが、2 票目が届かない。",
+            "{member} はまだリーダーとして書き込みを受けるが、2 票目が届かない。",
             "{member} still acts as the leader and accepts it, but gets no second vote.";
         StillLeads: "リーダーは {leader} のままだ。", "{leader} is still the leader.";
         NoTimeout:

@@ -69,7 +69,7 @@ texts! {
             "{domain} のホストが 1 台止まるだけで、書き込めなくなる。",
             "One host in {domain} holds enough votes to stop writes.";
         MajoritySite:
-            "2 拠点では、どう分けても片方に半数以上が集まる。",
+            "2 拠点では、どう分けても票の半数以上が片方に集まる。",
             "With two sites, one always has at least half the votes.";
         Learner:
             "ラーナーの m4 には票がないので、{domain} は単一障害点のままだ。",

@@ -46,7 +46,7 @@ texts! {
             "m2 は選ばれたが、往復 {time} ミリ秒では、遅延の揺らぎで再選挙になりうる。",
             "m2 is elected, but at {time} ms per commit, jitter can force a new election.";
         ThinReason:
-            "etcd は、選挙タイムアウト（1 秒）の 10 分の 1 以内を勧めている。",
+            "etcd が勧める往復時間は、選挙タイムアウト（1 秒）の 10% 以内だ。",
             "etcd advises round trips under 10% of the 1 s election timeout.";
         NoLeader:
             "票が毎回間に合わず、何もコミットされない。",
@@ -65,7 +65,7 @@ texts! {
             "「VPN の往復時間」を、右端まで動かしてみよう。",
             "Drag “Round trip of the VPN” to the end.";
         Election:
-            "ここでリーダー「m1」のスイッチを切ると、向こうの 1 票が必要になる。",
+            "ここでリーダー「m1」のスイッチを切ると、m3 の票が必要になる。",
             "Switch off the leader, “m1”, so that m3's vote is needed.";
     }
 }

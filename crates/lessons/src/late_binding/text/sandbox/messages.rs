@@ -60,7 +60,7 @@ texts! {
             "{pod} は、{volume} を使う SandboxClaim に属していない。",
             "{pod} does not belong to a SandboxClaim that uses {volume}.";
         PodUnprotected:
-            "{pod} にファイナライザーがないか、すでに削除中。",
+            "{pod} はファイナライザーがないか、すでに削除中だ。",
             "{pod} has no finalizer, or is being deleted.";
         MountOnRoot:
             "{volume} を {pod} の emptyDir 自体に重ねてマウントしようとしている。",
@@ -109,7 +109,7 @@ texts! {
             "A deleted SandboxClaim cannot be restored. Reusing its name creates a different SandboxClaim.";
         UnknownSandbox: "対象のサンドボックスが存在する必要がある。", "The sandbox must exist.";
         UnknownPod:
-            "Pod は UID で識別される。同じ名前で再作成した Pod は別の Pod。",
+            "Pod は UID で識別される。同じ名前で再作成しても別の Pod になる。",
             "A pod is identified by its UID. A pod recreated with the same name is a different pod.";
         UnknownVolume: "対象のボリュームが存在する必要がある。", "The volume must exist.";
         UnknownNode: "対象のノードが存在する必要がある。", "The node must exist.";
@@ -152,7 +152,7 @@ texts! {
             "使用中のマウントは解除できない。コンテナ内の作業ディレクトリも、ノードからは使用中と見なされる。",
             "A busy mount cannot be unmounted. A working directory inside the container also keeps it busy on the node.";
         NotVisible:
-            ".ready が見えても、ボリュームが見えるとは限らない。中身で確認する。",
+            ".ready が見えても、ボリュームが見えるとは限らない。中身の有無を確かめる。",
             ".ready can be visible when the volume is not, so check for the volume's contents.";
         ClaimFinalizer:
             "SandboxClaim が残っている限り、サンドボックスも Pod も GC されない。ファイナライザーがないと、削除と同時にクリーンアップが始まり、kubelet がファイルを削除する。",
@@ -170,7 +170,7 @@ texts! {
             "エージェントは user_data をシンボリックリンクに置き換えられる。root がそれをたどると、ノード上の任意の場所にマウントされる。",
             "An agent can replace user_data with a symlink. A root process would follow it and mount anywhere on the node.";
         IncompatibleTemplate:
-            "後からのマウントが伝播するには、HostToContainer、force-shared、ノード側の共有マウントがすべて必要。特権を持つエージェントはそれを解除できる。",
+            "後からのマウントが伝播するには、HostToContainer、force-shared、ノード側の共有マウントがすべて要る。特権エージェントはマウントを解除できる。",
             "A later mount propagates only with HostToContainer, force-shared and a shared mount on the node. A privileged agent can undo it.";
         AlreadyMounted:
             "バインドマウントは重なり、1 回の umount では 1 つしか解除されない。前回の .ready も残っているため、エージェントが早く動き出す。",
