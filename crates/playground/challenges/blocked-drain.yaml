@@ -80,7 +80,7 @@ hints:
       `spec:
         minAvailable: 0`
     ja: |-
-      0 にスケールする前に `persistentVolumeClaimRetentionPolicy` を読もう。`app.yaml` の終わりにある PodDisruptionBudget を drain の間だけ緩め、後で戻すほうが安全だ:
+      0 にスケールする前に `persistentVolumeClaimRetentionPolicy` を読もう。drain の間だけ PodDisruptionBudget を緩め、後で戻すほうが安全だ。設定は `app.yaml` の末尾にある:
       `spec:
         minAvailable: 0`
 solution:
@@ -97,7 +97,7 @@ debrief:
     ja: 'レプリカが 1 つだと `minAvailable: 1` は退避を一切許さないので、`drain` は再試行し続ける。'
   trap:
     en: 'Scaling to 0 looks gentle, but `whenScaled: Delete` deletes the PVC, and the disk with it.'
-    ja: '0 へのスケールは穏当に見えるが、`whenScaled: Delete` により PVC とディスクが削除される。'
+    ja: '0 へのスケールは安全そうに見える。しかし `whenScaled: Delete` があるので、PVC が削除され、ディスクも一緒に消える。'
   production:
     en: Agree on the outage with the owner, relax the budget for the drain, and restore it afterwards.
-    ja: 停止について所有者と合意し、drain の間だけ PodDisruptionBudget を緩め、終わったら元に戻す。
+    ja: まず、停止について所有者と合意する。drain の間だけ PodDisruptionBudget を緩め、終わったら元に戻す。

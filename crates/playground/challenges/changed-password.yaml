@@ -3,7 +3,7 @@ title:
   ja: 新しいパスワードが通らない
 description:
   en: The database's password `plum` has leaked. Someone changed it to `quince` in the Secret and restarted everything, and now the shop cannot log in. Finish the change, and keep the orders.
-  ja: データベースのパスワード `plum` が漏れた。Secret の値を `quince` に変えてすべて再起動したところ、ショップがログインできなくなった。注文を残したまま、変更を完了させよう。
+  ja: データベースのパスワード `plum` が漏れた。誰かが Secret の値を `quince` に変えてすべてを再起動したところ、ショップがログインできなくなった。注文を残したまま、変更を完了させよう。
 difficulty: medium
 files:
   app.yaml: |
@@ -104,9 +104,9 @@ hints:
   - en: Compare `kubectl logs deploy/web` with the first lines of `kubectl logs db-0`. The image uses `POSTGRES_PASSWORD` only when it initializes an empty directory.
     ja: '`kubectl logs deploy/web` と、`kubectl logs db-0` の冒頭の数行を見比べよう。イメージが `POSTGRES_PASSWORD` を使うのは、空のディレクトリを初期化するときだけだ。'
   - en: The password is stored in the database, so change it there. Inside the database's pod, psql needs no password. Run `kubectl exec db-0 -- psql -U postgres -c "ALTER USER postgres PASSWORD 'quince'"`.
-    ja: パスワードはデータベースに保存されているので、そちらを変える。同じ Pod の中からなら psql にパスワードは要らない。`kubectl exec db-0 -- psql -U postgres -c "ALTER USER postgres PASSWORD 'quince'"` を実行しよう。
+    ja: パスワードはデータベースに保存されているので、そちらを変える。データベースの Pod の中では、psql にパスワードは要らない。`kubectl exec db-0 -- psql -U postgres -c "ALTER USER postgres PASSWORD 'quince'"` を実行しよう。
   - en: The shop waits up to five minutes between its attempts. `kubectl delete pod -l app=web` makes it try now.
-    ja: ショップは再試行まで最大 5 分待つ。`kubectl delete pod -l app=web` ですぐに試せる。
+    ja: ショップは再試行まで最大 5 分待つ。`kubectl delete pod -l app=web` を実行すると、すぐに再試行する。
 solution:
   - kubectl exec db-0 -- psql -U postgres -c "ALTER USER postgres PASSWORD 'quince'"
   - kubectl delete pod -l app=web
@@ -116,10 +116,10 @@ mistake:
 debrief:
   cause:
     en: The image stores the password in the data directory on its first start, and ignores `POSTGRES_PASSWORD` afterward. The volume kept the old password along with the orders.
-    ja: イメージは初回の起動時にパスワードをデータディレクトリに保存し、以降は環境変数を無視する。ボリュームには、注文と一緒に古いパスワードも残っていた。
+    ja: イメージは、初回の起動時にパスワードをデータディレクトリに保存する。それ以降は `POSTGRES_PASSWORD` を無視する。ボリュームには、注文と一緒に古いパスワードも残っていた。
   trap:
     en: A common tip online is to delete the PVC. The new password then works, on an empty database.
     ja: ネットでは PVC を削除せよという回答をよく見る。新しいパスワードは通るようになるが、データベースは空になる。
   production:
     en: Change the password in the database as well as in the Secret, and restart its clients. The real psql's `\password` keeps the password out of logs and shell history. The MySQL and MariaDB images also keep their first password.
-    ja: Secret とデータベースの両方でパスワードを変え、クライアントを再起動する。実際の psql の `\password` を使えば、ログやシェルの履歴に残らない。MySQL と MariaDB のイメージも最初のパスワードを保持する。
+    ja: Secret とデータベースの両方でパスワードを変え、クライアントを再起動する。実際の psql の `\password` を使えば、パスワードがログやシェルの履歴に残らない。MySQL と MariaDB のイメージも最初のパスワードを保持する。

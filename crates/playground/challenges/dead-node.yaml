@@ -58,7 +58,7 @@ checks:
 traps:
   - text:
       en: The new pod waited six minutes for its disk. Undo, and tell Kubernetes that node-a is off.
-      ja: 新しい Pod はディスクを 6 分待った。元に戻して、node-a が止まっていることを Kubernetes に伝えよう。
+      ja: 新しい Pod はディスクを 6 分待った。操作を元に戻して、node-a が止まっていることを Kubernetes に伝えよう。
     command: |
       kubectl get node node-a
       test "$(kubectl get pod db-0 -o jsonpath='{.status.containerStatuses[0].restartCount}')" = 0
@@ -71,7 +71,7 @@ hints:
   - en: db-0 stays Terminating, because no kubelet confirms that it has stopped.
     ja: 停止を報告する kubelet がいないので、db-0 は Terminating のままになる。
   - en: 'You know that the machine is off. Tell Kubernetes with a taint: `kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`'
-    ja: 'マシンが止まっていることは分かっている。それを taint で Kubernetes に伝えよう: `kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`'
+    ja: 'マシンが止まっていることは分かっている。それをテイントで Kubernetes に伝えよう: `kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`'
 solution:
   - kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
 mistake:
@@ -83,10 +83,10 @@ mistake:
 debrief:
   cause:
     en: Only a kubelet can confirm that a pod has stopped. Without that confirmation, db-0 stays Terminating, and a StatefulSet never runs two pods with the same name.
-    ja: Pod の停止を確認できるのは kubelet だけだ。それがないと db-0 は Terminating のままで、StatefulSet は同じ名前の Pod を 2 つ動かさない。
+    ja: Pod の停止を確認できるのは kubelet だけだ。その確認がないと、db-0 は Terminating のまま残る。そして StatefulSet は、同じ名前の Pod を 2 つ同時には動かさない。
   trap:
     en: A forced deletion replaces the pod, but its disk stays attached to the dead node for six more minutes. Deleting the PVC loses the data.
     ja: 強制削除で Pod は置き換わるが、ディスクはさらに 6 分間、故障したノードにアタッチされたままになる。PVC を削除するとデータが消える。
   production:
     en: Confirm that the machine is off, then add the `out-of-service` taint. Remove the taint by hand if the node ever returns.
-    ja: マシンの停止を確認してから `out-of-service` の taint を付ける。ノードが復帰したら、taint は手動で外す。
+    ja: マシンの停止を確認してから `out-of-service` テイントを付ける。ノードが復帰したら、テイントは手動で外す。

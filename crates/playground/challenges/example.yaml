@@ -3,7 +3,7 @@ title:
   ja: 自由に試す
 description:
   en: A stand-in for PostgreSQL is running, with the table `orders` on its disk. Power off its node and skip ahead, or apply your own YAML, and see whether the rows survive. Select a node or a disk in the picture for its switches.
-  ja: PostgreSQL の代役が動いていて、ディスクにテーブル `orders` がある。ノードの電源を切って時間を進めたり、自分の YAML を適用したりして、行が残るか確かめよう。図のノードやディスクを選ぶと、そのスイッチが出る。
+  ja: PostgreSQL の代役が動いていて、ディスクにテーブル `orders` がある。ノードの電源を切って時間を進めたり、自分の YAML を適用したりして、行が残るか確かめよう。図のノードやディスクを選ぶと、操作用のスイッチが表示される。
 files:
   app.yaml: |
     apiVersion: apps/v1

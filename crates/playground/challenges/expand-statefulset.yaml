@@ -3,7 +3,7 @@ title:
   ja: StatefulSet のボリュームを拡張する
 description:
   en: The database is running out of space. Give both replicas, and any future ones, 2Gi. Each must keep its own data.
-  ja: データベースの容量が足りない。2 つのレプリカと今後のレプリカを 2Gi にしよう。各レプリカのデータは残すこと。
+  ja: データベースの容量が足りない。今ある 2 つのレプリカも、今後追加するレプリカも、容量を 2Gi にしよう。各レプリカのデータは残すこと。
 difficulty: hard
 files:
   app.yaml: |
@@ -47,7 +47,7 @@ checks:
     command: is_ready sts/db db:1
   - text:
       en: Each replica has its own orders, and can add more.
-      ja: 各レプリカに自分の注文があり、追記できる。
+      ja: 各レプリカに元の注文が残っていて、追記もできる。
     command: |
       replace_pods sts/db
       for n in 0 1; do
@@ -57,7 +57,7 @@ checks:
     prints: [shard-0.txt, shard-1.txt]
   - text:
       en: '`/data` has 2Gi on both replicas, and on a new replica.'
-      ja: 2 つのレプリカと、追加した 3 つ目のレプリカで `/data` が 2Gi ある。
+      ja: 今ある 2 つのレプリカでも、新しいレプリカでも、`/data` の容量が 2Gi ある。
     command: |
       has_room() {
         kubectl exec $1 -- sh -c 'df /data | grep -q /dev/ && rm -f /data/index.db && fallocate -l 1850M /data/check' ||
@@ -85,7 +85,7 @@ hints:
           requests:
             storage: 2Gi`
   - en: 'To change `volumeClaimTemplates`, recreate the StatefulSet. This command deletes it, but keeps its pods and PVCs: `kubectl delete sts db --cascade=orphan` Then change the `storage` request at the end of `app.yaml`, and press Apply.'
-    ja: 'テンプレートを変えるには StatefulSet を作り直す。こうすれば Pod と PVC が残る: `kubectl delete sts db --cascade=orphan` その後 `app.yaml` の終わりのサイズを変えて「適用」を押そう。'
+    ja: '`volumeClaimTemplates` を変えるには、StatefulSet を作り直す。次のコマンドは、Pod と PVC を残して StatefulSet だけを削除する: `kubectl delete sts db --cascade=orphan` その後、`app.yaml` の末尾にある `storage` の値を変えて「適用」を押そう。'
 solution:
   - kubectl patch pvc data-db-0 data-db-1 -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'
   - kubectl patch statefulset db --type=json -p '[{"op":"replace","path":"/spec/volumeClaimTemplates/0/spec/resources/requests/storage","value":"2Gi"}]' --dry-run=client -o yaml > db.yaml
@@ -99,10 +99,10 @@ mistake:
 debrief:
   cause:
     en: A StatefulSet uses `volumeClaimTemplates` only to create PVCs, and the field is immutable. Existing PVCs and future ones need separate changes.
-    ja: StatefulSet は `volumeClaimTemplates` を PVC の作成時にだけ使い、このフィールドは変更できない。既存の PVC と今後の PVC には、別々の変更が必要になる。
+    ja: StatefulSet が `volumeClaimTemplates` を使うのは、PVC を作るときだけだ。しかも、このフィールドは変更できない。既存の PVC と今後の PVC には、別々の変更が必要になる。
   trap:
     en: 'With `whenDeleted: Delete`, recreating the StatefulSet without `--cascade=orphan` deletes every PVC.'
     ja: '`whenDeleted: Delete` があると、`--cascade=orphan` なしで StatefulSet を作り直したときにすべての PVC が削除される。'
   production:
     en: Take snapshots, patch each PVC, and wait for its new capacity. Then recreate the StatefulSet with `--cascade=orphan`.
-    ja: スナップショットを取り、各 PVC を patch して容量が増えるのを待つ。その後 `--cascade=orphan` で StatefulSet を作り直す。
+    ja: まずスナップショットを取る。次に各 PVC にパッチを当て、容量が増えるのを待つ。最後に `--cascade=orphan` で StatefulSet を作り直す。

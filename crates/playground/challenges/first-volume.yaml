@@ -48,7 +48,7 @@ checks:
       ja: 注文を手元にコピーする。
     instruction:
       en: 'A running pod cannot be given a disk. A new pod will replace it, so get the file out first: `kubectl cp shop-0:/data/orders.txt orders.txt`'
-      ja: '動いている Pod にディスクは足せない。新しい Pod に置き換わるので、先にファイルを取り出しておく: `kubectl cp shop-0:/data/orders.txt orders.txt`'
+      ja: '動いている Pod にディスクは足せない。Pod ごと置き換えることになるので、先にファイルを取り出しておく: `kubectl cp shop-0:/data/orders.txt orders.txt`'
     command: cat orders.txt
     prints: [orders.txt]
   - text:
@@ -56,7 +56,7 @@ checks:
       ja: ショップにディスクを付ける。
     instruction:
       en: '`app.yaml` asks for a disk with a PersistentVolumeClaim (PVC). The cluster provisions it as a PersistentVolume (PV): `kubectl apply -f app.yaml`'
-      ja: '`app.yaml` は PersistentVolumeClaim (PVC) でディスクを要求する。クラスターは PersistentVolume (PV) を作って応える: `kubectl apply -f app.yaml`'
+      ja: '`app.yaml` は PersistentVolumeClaim (PVC) でディスクを要求する。クラスターはそれを PersistentVolume (PV) として用意する: `kubectl apply -f app.yaml`'
     files:
       app.yaml: |
         apiVersion: v1
@@ -96,7 +96,7 @@ checks:
       ja: 注文をディスクに置く。
     instruction:
       en: 'The disk is attached to node-a, the machine that runs the pod, and mounted in the pod as `/data`: `kubectl cp orders.txt shop-0:/data/orders.txt`'
-      ja: 'ディスクは、Pod を動かすマシン node-a に繋がり (アタッチ)、Pod には `/data` として見えている (マウント): `kubectl cp orders.txt shop-0:/data/orders.txt`'
+      ja: 'ディスクは、Pod が動くマシン node-a に繋がっている (アタッチ)。Pod には `/data` として見えている (マウント): `kubectl cp orders.txt shop-0:/data/orders.txt`'
     command: kubectl exec shop-0 -- cat /data/orders.txt
     prints: [orders.txt]
   - text:
@@ -111,20 +111,20 @@ checks:
       ja: ショップを別のマシンへ移す。
     instruction:
       en: '`drain` closes a node to new pods (cordons it), and moves its pods away. Watch the disk follow the pod, step by step: `kubectl drain node-a`'
-      ja: '`drain` はノードの受け入れを止め (cordon)、Pod を立ち退かせる。ディスクが Pod を追って移る様子を、順に見よう: `kubectl drain node-a`'
+      ja: '`drain` はノードに新しい Pod が来ないようにし (cordon)、今ある Pod を立ち退かせる。ディスクが Pod を追う様子を順に見よう: `kubectl drain node-a`'
     command: kubectl get pod shop-0 -o jsonpath='{.spec.nodeName} {.status.phase}' | grep -q 'node-b Running'
   - text:
       en: Read the orders back.
       ja: 注文が残っているか確かめる。
     instruction:
       en: 'The shop has a new pod, on another node: `kubectl exec shop-0 -- tail -n 2 /data/orders.txt`'
-      ja: 'Pod もノードも、もう別のものだ: `kubectl exec shop-0 -- tail -n 2 /data/orders.txt`'
+      ja: 'ショップは今、別のノードの新しい Pod で動いている: `kubectl exec shop-0 -- tail -n 2 /data/orders.txt`'
     seen: [shop-0, order-200]
     command: kubectl exec shop-0 -- cat /data/orders.txt
     prints: [orders.txt]
 hints:
   - en: If the suggested command no longer works, press Undo until it does. In the editor, Revert discards your changes to the file.
-    ja: 提示されたコマンドで進めなくなったら、進めるところまで「元に戻す」を押そう。ファイルの変更は、エディターの「最初の内容に戻す」で取り消せる。
+    ja: 提示されたコマンドで進めなくなったら、そのコマンドが通るようになるまで「元に戻す」を押そう。ファイルの変更は、エディターの「最初の内容に戻す」で取り消せる。
 solution:
   - kubectl exec shop-0 -- tail -n 2 /data/orders.txt
   - kubectl cp shop-0:/data/orders.txt orders.txt
@@ -136,10 +136,10 @@ solution:
 debrief:
   cause:
     en: A pod's own files are deleted with the pod, but a PV stays. When the pod moves, the disk is unmounted and detached from the old node, and then attached and mounted on the new one.
-    ja: Pod 自身のファイルは Pod と一緒に消えるが、PV は残る。移るときは、古い Pod から隠し (アンマウント)、ノードから外し (デタッチ)、次のノードに繋いで (アタッチ)、新しい Pod に見せる (マウント)。
+    ja: Pod 自身のファイルは Pod と一緒に消えるが、PV は残る。Pod が移るときは、まずディスクを古い Pod から隠し (アンマウント)、ノードから外す (デタッチ)。それから次のノードに繋いで (アタッチ)、新しい Pod に見せる (マウント)。
   trap:
     en: The disk outlives pods, but not its PVC. By default, deleting the PVC deletes the disk too.
-    ja: ディスクは Pod より長く残るが、PVC より長くは残らない。既定では、PVC を削除するとディスクも削除される。
+    ja: ディスクは Pod より長く残るが、PVC より長くは残らない。デフォルトでは、PVC を削除するとディスクも削除される。
   production:
     en: 'Put everything that must survive on a PVC, and test it as you just did: write, delete the pod, read.'
     ja: 残すべきものはすべて PVC に置き、今と同じ方法で試す。書いて、Pod を削除して、読む。

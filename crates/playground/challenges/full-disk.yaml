@@ -70,14 +70,14 @@ checks:
       kubectl exec deploy/web -- fallocate -l 500M /data/check || fail 'There is not enough room.' '空きが足りない。'
 hints:
   - en: Start with `kubectl exec deploy/web -- df -h /data` and `kubectl exec deploy/web -- ls -lh /data`. Would deleting the disposable file free enough space?
-    ja: '`kubectl exec deploy/web -- df -h /data` と `kubectl exec deploy/web -- ls -lh /data` から始めよう。捨ててよいファイルだけで足りるだろうか。'
+    ja: '`kubectl exec deploy/web -- df -h /data` と `kubectl exec deploy/web -- ls -lh /data` から始めよう。捨ててよいファイルを消すだけで、空きは足りるだろうか。'
   - en: |-
       `kubectl get storageclass` shows that the class allows expansion. Increase the PVC's storage request in `app.yaml`, press Apply, and wait with `sleep 1m`:
       `resources:
         requests:
           storage: 2Gi`
     ja: |-
-      `kubectl get storageclass` を見ると拡張できる。`app.yaml` で PVC の要求サイズを増やして「適用」を押し、`sleep 1m` で待とう:
+      `kubectl get storageclass` を見ると、この StorageClass は拡張を許可している。`app.yaml` で PVC の要求サイズを増やして「適用」を押し、`sleep 1m` で待とう:
       `resources:
         requests:
           storage: 2Gi`
@@ -89,10 +89,10 @@ mistake:
 debrief:
   cause:
     en: A disk holds no more than the capacity of its PV. Kubernetes reports no event when the disk fills up, and the PVC stays Bound.
-    ja: ディスクは PV の容量で満杯になる。Kubernetes はイベントを出さず、PVC も Bound のままだ。
+    ja: ディスクには、PV の容量までしか書き込めない。満杯になっても Kubernetes はイベントを出さず、PVC も Bound のままだ。
   trap:
     en: The largest file, `transactions.log`, looks like an ordinary log, but a database needs its transaction log to recover.
-    ja: 最大のファイルはログという名前だが、データベースの復旧にはトランザクションログが必要だ。
+    ja: 最も大きい `transactions.log` は、ただのログに見える。しかし、データベースの復旧にはトランザクションログが必要だ。
   production:
     en: Expand the PVC first, and clean up afterwards. Alert on `kubelet_volume_stats_available_bytes`. A volume can grow, but never shrink.
-    ja: 先に PVC を拡張し、掃除はその後にする。`kubelet_volume_stats_available_bytes` を監視する。ボリュームは拡張できるが、縮小はできない。
+    ja: 先に PVC を拡張し、掃除はその後にする。`kubelet_volume_stats_available_bytes` にアラートを設定する。ボリュームは拡張できるが、縮小はできない。

@@ -3,7 +3,7 @@ title:
   ja: クォーラムは無事なのに動かない
 description:
   en: site-b burned down ten minutes ago. etcd still has its quorum and kubectl works, but the database is down. Bring it back in site-a, with as many of its orders as can be saved.
-  ja: site-b は 10 分前に焼失した。etcd はクォーラムを保ち kubectl も動くが、データベースは止まっている。救える注文をできるだけ残して、site-a で復旧させよう。
+  ja: site-b は 10 分前に焼失した。etcd はクォーラムを保ち kubectl も動くが、データベースは止まっている。注文をできるだけ多く救い出し、site-a で復旧させよう。
 difficulty: hard
 lesson: outage
 scenario: quorum
@@ -83,7 +83,7 @@ hints:
   - en: '`kubectl get volumesnapshots` shows a copy that was kept outside the site.'
     ja: '`kubectl get volumesnapshots` を見ると、拠点の外に保管されたコピーがある。'
   - en: 'The StatefulSet uses whichever PVC is named `data-db-0`. Set `replicas: 0` in `app.yaml`, so that the StatefulSet does not create an empty PVC while you use `restore.yaml` to replace `data-db-0`.'
-    ja: 'StatefulSet は `data-db-0` という名前の PVC を使う。`restore.yaml` で差し替えている間に空の PVC を作られないよう、`app.yaml` を `replicas: 0` にしておこう。'
+    ja: 'StatefulSet は `data-db-0` という名前の PVC を使う。この PVC を `restore.yaml` で差し替える。その間に StatefulSet が空の PVC を作らないよう、先に `app.yaml` で `replicas: 0` にしておこう。'
 solution:
   - kubectl scale statefulset db --replicas=0
   - kubectl taint node worker-b node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
@@ -95,10 +95,10 @@ mistake:
 debrief:
   cause:
     en: The quorum of etcd keeps the API writable, but does not protect volumes. The disk existed only in site-b, so `order-201`, which came after the snapshot, is lost.
-    ja: クォーラムが保つのは、API への書き込みだけだ。ディスクは site-b にしかなかったので、スナップショットより後の `order-201` は失われた。
+    ja: etcd のクォーラムがあれば API には書き込めるが、ボリュームまでは守られない。ディスクは site-b にしかなかったので、スナップショットの後に入った注文 `order-201` は失われた。
   trap:
     en: Recreating the VolumeSnapshot deletes the only copy of the orders, and there is no disk left to take a new snapshot of. With a new, empty PVC, the pod is Ready and has no orders.
-    ja: スナップショットを取り直すと唯一のコピーが消え、コピー元のディスクはもうない。新しい空の PVC を使うと、Pod は Ready になるが注文は残らない。
+    ja: VolumeSnapshot を作り直すと、注文の唯一のコピーが消える。ディスクはもうないので、スナップショットは取り直せない。新しい空の PVC を使うと、Pod は Ready になるが注文は残らない。
   production:
     en: Keep snapshots outside the site of their disk, and rehearse the restore. If you cannot afford to lose any write, replicate the data. Also replace cp-3, because etcd loses its quorum if either of its two remaining members fails.
-    ja: スナップショットはディスクと別の拠点に保管し、復元を練習しておく。書き込みを 1 件も失えないなら、データを複製する。残る 2 台の投票者には余裕がないので、cp-3 も置き換える。
+    ja: スナップショットはディスクと別の拠点に保管し、復元を練習しておく。書き込みを 1 件も失えないなら、データを複製する。cp-3 も置き換える。残る 2 台のメンバーのどちらかが止まると、etcd はクォーラムを失うからだ。

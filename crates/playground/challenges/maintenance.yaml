@@ -3,7 +3,7 @@ title:
   ja: どのマシンなら止められるか
 description:
   en: The cluster runs on the hypervisors hv-1 to hv-4, and all four need new firmware. `plan.txt` says that any one can be shut down. Find out what really depends on each. Then use `sim power-off` on two at once, while the API and the database still accept writes.
-  ja: クラスターはハイパーバイザー hv-1 から hv-4 の上で動いていて、4 台ともファームウェアの更新が必要だ。`plan.txt` には、どの 1 台を止めても問題ないと書いてある。実際に何がどれに依存しているか調べよう。そして API の書き込みもデータベースの書き込みも止めずに、`sim power-off` で 2 台を同時に止めよう。
+  ja: クラスターはハイパーバイザー hv-1 から hv-4 の上で動いていて、4 台ともファームウェアの更新が必要だ。`plan.txt` には、どの 1 台を止めても問題ないと書いてある。実際に何がどれに依存しているか調べよう。そのうえで、`sim power-off` で 2 台を同時に止めよう。ただし、API とデータベースには書き込めるままにすること。
 difficulty: medium
 lesson: quorum
 placement:
@@ -61,7 +61,7 @@ data: [orders.txt]
 checks:
   - text:
       en: The nodes of two hypervisors are off.
-      ja: 2 台のハイパーバイザーのノードが止まっている。
+      ja: ハイパーバイザー 2 台で、その上のノードが止まっている。
     command: |
       off=0
       for nodes in 'cp-1 cp-2' worker-a cp-3 worker-b; do
@@ -70,7 +70,7 @@ checks:
       test $off -ge 2 || fail "So far: $off." "今は $off 台。"
   - text:
       en: The API accepts writes, and the database and two etcd members have never stopped. If they have, undo.
-      ja: API が書き込みを受け付け、データベースと 2 台の投票者は一度も止まっていない。止めてしまったら元に戻そう。
+      ja: API に書き込める。データベースも、etcd のメンバーのうち 2 台も、一度も止まっていない。止めてしまったら元に戻そう。
     # The setup creates /tmp/started in each container, and the file is lost if the container stops.
     command: |
       api_is_up
@@ -89,9 +89,9 @@ checks:
 switches: [hv-1, hv-2, hv-3, hv-4]
 hints:
   - en: '`etcdctl member list -w table` shows the voting members of etcd, and `kubectl get nodes -L hypervisor` shows where they really run.'
-    ja: '`etcdctl member list -w table` で投票者が、`kubectl get nodes -L hypervisor` で実際の配置が分かる。'
+    ja: '`etcdctl member list -w table` で、etcd の投票メンバーが分かる。それぞれが実際にどこで動いているかは、`kubectl get nodes -L hypervisor` で分かる。'
   - en: etcd needs two of its three members. The database needs a worker in the zone of its disk, which `kubectl describe pv` shows.
-    ja: etcd には 3 台中 2 台の投票者が必要だ。データベースには、ディスクと同じゾーンのワーカーが必要だ。ゾーンは `kubectl describe pv` で分かる。
+    ja: etcd には、3 台のメンバーのうち 2 台が必要だ。データベースには、ディスクと同じゾーンのワーカーが必要だ。ゾーンは `kubectl describe pv` で分かる。
 solution:
   - kubectl get nodes -L hypervisor,topology.kubernetes.io/zone
   - kubectl drain worker-a cp-3
@@ -102,10 +102,10 @@ mistake:
 debrief:
   cause:
     en: Two of the three etcd members run on hv-1, so etcd loses its quorum if that one machine stops. The database depends on hv-4, because no other worker is in the zone of its disk.
-    ja: 3 台の投票者のうち 2 台が hv-1 に同居しているので、この 1 台がクォーラムを握っている。データベースは hv-4 に依存する。ディスクと同じゾーンに他のワーカーがないからだ。
+    ja: etcd のメンバー 3 台のうち、2 台が hv-1 で動いている。そのため、hv-1 が止まるだけで etcd はクォーラムを失う。データベースは hv-4 に依存する。ディスクと同じゾーンに他のワーカーがないからだ。
   trap:
     en: The plan was out of date, and three Ready control plane nodes can still share hardware. A drained database stays Pending, and deleting its PVC to move it deletes the data.
-    ja: 計画書は古く、コントロールプレーンノードが 3 台 Ready でも、何を共有しているかは分からない。drain したデータベースは Pending のままになり、移そうとして PVC を削除するとデータが消える。
+    ja: 計画書は古くなっていた。コントロールプレーンノードは、3 台とも Ready でも、ハードウェアを共有していることがある。また、データベースは drain で退避させると Pending のままになる。移そうとして PVC を削除するとデータが消える。
   production:
     en: Check that every etcd member is healthy before you stop one, because the quorum then needs both of the others. Move cp-2 to another hypervisor before you shut down hv-1.
-    ja: 残る 2 台には余裕がないので、1 台止める前に全メンバーが正常か確認する。hv-1 の番が来る前に、cp-2 を別のハイパーバイザーへ移す。
+    ja: etcd のメンバーを 1 台止める前に、全メンバーが正常か確認する。止めている間は、残る 2 台の両方がクォーラムに必要だからだ。hv-1 を止める前には、cp-2 を別のハイパーバイザーへ移す。

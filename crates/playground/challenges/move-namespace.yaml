@@ -52,7 +52,7 @@ data: [orders.txt]
 checks:
   - text:
       en: The pods of `web` are ready, with the image `shop:1`, in the namespace `shop`.
-      ja: Namespace `shop` で、`web` の Pod がイメージ `shop:1` で Ready になっている。
+      ja: Namespace `shop` にある `web` の Pod が、イメージ `shop:1` で Ready になっている。
     command: |
       kubectl config set-context --current --namespace shop
       kubectl get deploy/web || fail '`web` is not in `shop`.' '`shop` に `web` がない。'
@@ -77,7 +77,7 @@ hints:
       `spec:
         persistentVolumeReclaimPolicy: Retain`
     ja: |-
-      PVC の Namespace は変えられないが、PV には Namespace がない。`kubectl edit pv pv-1` で、PVC を消しても PV が残るようにしよう:
+      PVC の Namespace は変えられないが、PV はどの Namespace にも属さない。`kubectl edit pv pv-1` で、PVC を消しても PV が残るようにしよう:
       `spec:
         persistentVolumeReclaimPolicy: Retain`
   - en: |-
@@ -106,7 +106,7 @@ debrief:
     ja: PVC は Namespace に属していて移動できない。PV はクラスターに属しているので、別の Namespace の新しい PVC に渡せる。
   trap:
     en: With the default reclaim policy `Delete`, uninstalling from the old namespace deletes the disk.
-    ja: 既定のポリシー `Delete` のままでは、古い Namespace からアンインストールするとディスクが消える。
+    ja: 再クレームポリシーがデフォルトの `Delete` のままだと、古い Namespace からアンインストールするとディスクが消える。
   production:
     en: Set `Retain` first, and reserve the PV for the new PVC in its `claimRef`. Restore the reclaim policy once the data is checked.
-    ja: 先に `Retain` にし、`claimRef` で PV を新しい PVC 用に予約する。データを確認してからポリシーを戻す。
+    ja: 先に再クレームポリシーを `Retain` にする。次に、`claimRef` で PV を新しい PVC 用に予約する。データを確認してからポリシーを戻す。

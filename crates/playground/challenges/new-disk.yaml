@@ -3,7 +3,7 @@ title:
   ja: PostgreSQL が起動しない
 description:
   en: The shop is moving to PostgreSQL, which crashes on its brand-new disk. Get it running on that disk. On its first start it loads `orders.sql` from the PVC `import`. Keep that file, which is the only copy of the orders.
-  ja: ショップを PostgreSQL に移行しているが、新品のディスクでクラッシュする。このディスクで起動させよう。初回の起動時に PVC `import` の `orders.sql` が読み込まれる。注文の唯一のコピーなので、このファイルは残すこと。
+  ja: ショップを PostgreSQL に移行中だ。ところが、ディスクは新品なのに PostgreSQL がクラッシュする。このディスクで起動させよう。初回の起動時に PVC `import` の `orders.sql` が読み込まれる。このファイルは注文の唯一のコピーなので、消さないこと。
 difficulty: medium
 files:
   .export.yaml: |
@@ -105,7 +105,7 @@ checks:
         fail 'The orders are kept somewhere else.' '別の場所に保存されている。'
 hints:
   - en: '`kubectl logs deploy/db` says why. A new ext4 disk has no files, but it has one directory.'
-    ja: '`kubectl logs deploy/db` に理由がある。新しい ext4 のディスクにファイルはないが、ディレクトリが 1 つある。'
+    ja: '理由は `kubectl logs deploy/db` で分かる。新しい ext4 のディスクにファイルはないが、ディレクトリが 1 つある。'
   - en: |-
       Give PostgreSQL a subdirectory of the disk. In `app.yaml`, add `subPath` to this mount, and press Apply:
       `- name: data
@@ -124,10 +124,10 @@ mistake:
 debrief:
   cause:
     en: Formatting a disk with ext4 creates `lost+found`, and `initdb` accepts only an empty directory. The same manifest works on minikube, whose volumes are plain directories.
-    ja: ext4 でフォーマットしたディスクには `lost+found` があり、`initdb` は空のディレクトリしか受け付けない。ボリュームがただのディレクトリである minikube では、同じマニフェストで動く。
+    ja: ext4 でフォーマットしたディスクには `lost+found` がある。一方、`initdb` は空のディレクトリしか受け付けない。minikube ではボリュームがただのディレクトリなので、同じマニフェストでも動く。
   trap:
     en: With the disk mounted one level up, at `/var/lib/postgresql`, PostgreSQL starts without an error. But up to PostgreSQL 17, the image declares its own volume at `/var/lib/postgresql/data`, which is lost with the container. From version 18 on, `/var/lib/postgresql` is the right mount path.
-    ja: 1 つ上の `/var/lib/postgresql` にマウントすると、エラーなく起動する。しかし PostgreSQL 17 までのイメージは `/var/lib/postgresql/data` に独自のボリュームを宣言していて、それはコンテナと一緒に消える。18 以降は、上のマウントが正しい。
+    ja: ディスクを 1 つ上の `/var/lib/postgresql` にマウントすると、PostgreSQL はエラーなく起動する。しかし PostgreSQL 17 までのイメージは `/var/lib/postgresql/data` に独自のボリュームを宣言している。このボリュームはコンテナと一緒に消える。18 以降では、`/var/lib/postgresql` が正しいマウント先になる。
   production:
     en: Use `subPath`, or set `PGDATA` to a subdirectory, from the first day. If you add either one later, PostgreSQL creates an empty database in the subdirectory, and ignores its old files.
-    ja: 最初から `subPath` を使うか、`PGDATA` をサブディレクトリにする。稼働中のデータベースに後から追加すると、元のファイルの隣で空のまま起動する。
+    ja: 最初から `subPath` を使うか、`PGDATA` をサブディレクトリにする。どちらも、後から設定すると PostgreSQL は元のファイルを無視し、サブディレクトリに空のデータベースを作る。

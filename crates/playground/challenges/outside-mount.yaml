@@ -3,7 +3,7 @@ title:
   ja: ボリュームが空のまま
 description:
   en: 'The shop has a PVC, yet it lost its orders at the last restart. New ones are in `/var/lib/shop/orders.txt`. Make them survive restarts. First see which directory is on the disk: `kubectl get deploy -o yaml | grep mountPath:`'
-  ja: 'ショップには PVC があるのに、前回の再起動で注文が消えた。`/var/lib/shop/orders.txt` の新しい注文は消えないようにしよう。まず、ディスクのマウント先を調べる: `kubectl get deploy -o yaml | grep mountPath:`'
+  ja: 'ショップには PVC があるのに、前回の再起動で注文が消えた。新しい注文は `/var/lib/shop/orders.txt` にある。再起動しても残るようにしよう。まず、ディスクのマウント先を調べる: `kubectl get deploy -o yaml | grep mountPath:`'
 difficulty: easy
 files:
   app.yaml: |
@@ -56,7 +56,7 @@ checks:
     prints: [orders.txt]
 hints:
   - en: 'Only the directory in `mountPath` is on the volume. In the output of this command, `overlay` is the container''s own filesystem: `kubectl exec deploy/web -- df /data /var/lib/shop`'
-    ja: 'ボリューム上にあるのは `mountPath` のディレクトリだけだ。`overlay` はコンテナ自身を表す: `kubectl exec deploy/web -- df /data /var/lib/shop`'
+    ja: 'ボリューム上にあるのは `mountPath` のディレクトリだけだ。次のコマンドの出力にある `overlay` は、コンテナ自身のファイルシステムを表す: `kubectl exec deploy/web -- df /data /var/lib/shop`'
   - en: 'Changing `mountPath` replaces the pod, so copy the file to the volume first: `kubectl exec deploy/web -- cp /var/lib/shop/orders.txt /data/`'
     ja: '`mountPath` を変えると Pod が置き換わるので、先にファイルをボリュームへコピーする: `kubectl exec deploy/web -- cp /var/lib/shop/orders.txt /data/`'
   - en: |-
@@ -79,10 +79,10 @@ mistake:
 debrief:
   cause:
     en: The volume was mounted at `/data`, but the shop writes to `/var/lib/shop`. That is the container's own filesystem, and nothing warns about it.
-    ja: ボリュームは `/data` にマウントされていたが、ショップは `/var/lib/shop` に書く。そこはコンテナ自身のファイルシステムで、警告は何も出ない。
+    ja: ボリュームは `/data` にマウントされていたが、ショップは `/var/lib/shop` に書く。そこはコンテナ自身のファイルシステムだが、警告は何も出ない。
   trap:
     en: Correcting `mountPath` replaces the pod, which deletes the only copy of the orders.
-    ja: '`mountPath` の修正そのものが再起動になり、ここにしかないデータが消える。'
+    ja: '`mountPath` を直すと Pod が置き換わる。注文は古い Pod の中にしかないので、一緒に消える。'
   production:
     en: 'Stop the writes and copy the data out before you change the pod. `readOnlyRootFilesystem: true` turns this mistake into an error on the first day.'
     ja: '書き込みを止めてデータをコピーしてから、Pod を変更する。`readOnlyRootFilesystem: true` にしておけば、この誤りは初日にエラーになる。'

@@ -61,7 +61,7 @@ hints:
   - en: NotReady means only that the heartbeats have stopped. The old pod may still be writing.
     ja: NotReady はハートビートが止まったことしか意味しない。古い Pod はまだ書き込んでいるかもしれない。
   - en: 'First make sure that the machine is off: `sim power-off node-a` Only then tell Kubernetes so: `kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`'
-    ja: '先にマシンを確実に止める: `sim power-off node-a` Kubernetes に伝えるのはその後だ: `kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`'
+    ja: '先にマシンを確実に止める: `sim power-off node-a` 止めたことを Kubernetes に伝えるのは、その後だ: `kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`'
 solution:
   - sim power-off node-a
   - kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
@@ -70,10 +70,10 @@ mistake:
 debrief:
   cause:
     en: node-a had lost only its connection to the API server. Its pod was still running and writing, but Kubernetes cannot tell such a node from a dead one.
-    ja: node-a は API サーバーへの接続を失っただけだった。Pod は動いて書き込み続けていたが、見た目は故障したノードと区別できない。
+    ja: node-a は API サーバーへの接続を失っただけだった。Pod はまだ動いていて、書き込みも続けていた。しかし Kubernetes は、このようなノードと故障したノードを区別できない。
   trap:
     en: The `out-of-service` taint, or a forced deletion, takes the disk away from a pod that is still writing.
-    ja: '`out-of-service` の taint や強制削除は、書き込み中の Pod からディスクを取り上げる。'
+    ja: '`out-of-service` テイントや強制削除は、書き込み中の Pod からディスクを取り上げる。'
   production:
     en: 'Fence first: power off the machine through its cloud console or BMC, and see that it is off. A failed ping or ssh proves nothing.'
     ja: 先にフェンシングする。クラウドのコンソールや BMC でマシンの電源を切り、停止を確認する。ping や ssh の失敗は証拠にならない。

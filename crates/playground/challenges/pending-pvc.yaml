@@ -99,7 +99,7 @@ checks:
       ja: '`web` の Pod が、イメージ `shop:1` で Ready になっている。'
     instruction:
       en: 'A PVC asks for a disk, and is Bound once it has one: `kubectl get pvc` If it is Pending, the last line here says why: `kubectl describe pvc uploads`'
-      ja: 'PVC はディスクを要求し、割り当てられると Bound になる: `kubectl get pvc` Bound にならない理由は、この出力の最後の行にある: `kubectl describe pvc uploads`'
+      ja: 'PVC はディスクの要求で、ディスクが割り当てられると Bound になる: `kubectl get pvc` Pending なら、理由は次の出力の最後の行にある: `kubectl describe pvc uploads`'
     command: is_ready deploy/web shop:1
   - text:
       en: '`/data/orders.txt` has all 200 orders, and new ones are kept on a PVC.'
@@ -128,9 +128,9 @@ checks:
         fail 'The files go somewhere else.' '別の場所に保存されている。'
 hints:
   - en: 'A PVC names a StorageClass, which is the kind of disk to create. This command lists the StorageClasses that exist: `kubectl get storageclass`'
-    ja: 'PVC は、作るディスクの種類である StorageClass を指定する。存在するのはこれだけだ: `kubectl get storageclass`'
+    ja: 'PVC は、作るディスクの種類を StorageClass で指定する。どんな StorageClass があるかは、次のコマンドで分かる: `kubectl get storageclass`'
   - en: 'The StorageClass of a PVC cannot be changed, so you have to recreate the PVC. Deleting it is safe only while it is Pending, because it has no disk yet: `kubectl delete pvc uploads`'
-    ja: 'PVC の StorageClass は変更できないので、作り直す。削除してよいのは、ディスクのない Pending の間だけだ: `kubectl delete pvc uploads`'
+    ja: 'PVC の StorageClass は変更できないので、PVC を作り直す。安全に削除できるのは、まだディスクがない Pending の間だけだ: `kubectl delete pvc uploads`'
   - en: 'In `app.yaml`, change `fast` to `disk` on line 6, and press Apply.'
     ja: '`app.yaml` の 6 行目の `fast` を `disk` に変え、「適用」を押そう。'
 solution:
@@ -143,10 +143,10 @@ mistake:
 debrief:
   cause:
     en: The PVC asked for the StorageClass `fast`, which does not exist. Nothing provisioned its volume, and a pod is not scheduled until all its PVCs can be bound.
-    ja: PVC が、存在しない StorageClass `fast` を要求していた。ボリュームは作成されず、すべての PVC をバインドできるまで Pod はスケジュールされない。
+    ja: PVC が、存在しない StorageClass `fast` を要求していた。そのため、ボリュームが作成されなかった。Pod は、使う PVC をすべてバインドできるまでスケジュールされない。
   trap:
     en: '`kubectl delete -f app.yaml` also deletes the PVC `data`, and its reclaim policy `Delete` then deletes the disk.'
-    ja: '`kubectl delete -f app.yaml` は PVC `data` も削除し、再クレームポリシー `Delete` によってディスクも消える。'
+    ja: '`kubectl delete -f app.yaml` は PVC `data` も削除する。再クレームポリシーが `Delete` なので、ディスクも消える。'
   production:
     en: Read the events of the PVC first. Recreate only the one that is Pending, since it has no data yet.
     ja: まず PVC のイベントを読む。作り直すのは、まだデータのない Pending の PVC だけにする。

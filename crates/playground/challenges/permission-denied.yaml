@@ -3,7 +3,7 @@ title:
   ja: アプリケーションが書き込めない
 description:
   en: A security review made the shop run as user 1000, and it has been crashing ever since. Get it running with its data, without going back to root.
-  ja: セキュリティレビューを受けてショップをユーザー 1000 で動かすようにしてから、クラッシュし続けている。root に戻さずに、データを残したまま動くようにしよう。
+  ja: セキュリティレビューを受けて、ショップをユーザー 1000 で動かすようにした。それ以来、ショップがクラッシュし続けている。root に戻さずに、データを残したまま動くようにしよう。
 difficulty: medium
 files:
   .before.yaml: |
@@ -94,7 +94,7 @@ checks:
     prints: [orders.txt]
   - text:
       en: The shop does not run as root, and other users cannot change its orders.
-      ja: root で動いておらず、他のユーザーは注文を変更できない。
+      ja: ショップが root で動いておらず、他のユーザーは注文を変更できない。
     command: |
       is_running deploy/web
       test "$(kubectl exec deploy/web -- id -u)" -ne 0 || fail 'It runs as root.' 'root で動いている。'
@@ -109,7 +109,7 @@ hints:
         runAsUser: 1000
         fsGroup: 1000`
     ja: |-
-      `fsGroup` を指定すると、kubelet がそのグループにボリュームへの書き込み権限を与える。`app.yaml` で Pod の `securityContext` に追加し、「適用」を押そう:
+      `fsGroup` を指定すると、kubelet がそのグループにボリュームへの書き込み権限を与える。`app.yaml` で Pod の `securityContext` に `fsGroup` を追加し、「適用」を押そう:
       `securityContext:
         runAsUser: 1000
         fsGroup: 1000`
@@ -121,10 +121,10 @@ mistake:
 debrief:
   cause:
     en: Files on a volume stay owned by the user ID that created them. `runAsUser` changes the user of the process, but not the owner of the files.
-    ja: ボリューム上のファイルは、書いたときの所有者 ID を保持する。`runAsUser` が変えるのはプロセスで、ファイルではない。
+    ja: ボリューム上のファイルの所有者は、作成したときのユーザー ID のままだ。`runAsUser` はプロセスのユーザーを変えるが、ファイルの所有者は変えない。
   trap:
     en: A new volume does not help, since it belongs to root too. Running as root or `chmod 777` defeats the purpose of the security review.
-    ja: 新しいボリュームも root の所有なので、作り直しても直らない。root での実行や `chmod 777` は、レビューの意味をなくす。
+    ja: 新しいボリュームも root の所有なので、作り直しても直らない。root で動かしたり `chmod 777` を使ったりすると、セキュリティレビューの意味がなくなる。
   production:
     en: 'Set `fsGroup`, with `fsGroupChangePolicy: OnRootMismatch` for a large volume. NFS and hostPath volumes usually ignore `fsGroup`, and need `chown`.'
-    ja: '`fsGroup` を指定し、大きなボリュームでは `fsGroupChangePolicy: OnRootMismatch` も付ける。NFS や hostPath では通常は効かないので、`chown` が必要になる。'
+    ja: '`fsGroup` を指定し、大きなボリュームでは `fsGroupChangePolicy: OnRootMismatch` も付ける。NFS や hostPath のボリュームでは通常 `fsGroup` が効かないので、`chown` が必要になる。'

@@ -3,7 +3,7 @@ title:
   ja: 2 拠点の etcd
 description:
   en: cp-1, cp-2 and cp-3 each have an API server and a member of etcd. Start with `etcdctl endpoint status -w table`. Then switch off a site, the hypervisor or the VPN, and see whether `kubectl create namespace test` still works, and whether the pod in site-b keeps writing.
-  ja: cp-1、cp-2、cp-3 は、それぞれ API サーバーと etcd のメンバーを持つ。まず `etcdctl endpoint status -w table` を実行しよう。次に拠点、ハイパーバイザー、VPN のどれかを止めて、`kubectl create namespace test` が通るか、site-b の Pod が書き込みを続けるか確かめよう。
+  ja: cp-1、cp-2、cp-3 は、それぞれ API サーバーと etcd のメンバーを持つ。まず `etcdctl endpoint status -w table` を実行しよう。次に拠点、ハイパーバイザー、VPN のどれかを止めてみよう。`kubectl create namespace test` はまだ通るだろうか。site-b の Pod は書き込みを続けるだろうか。
 scenario: quorum
 files:
   app.yaml: |
@@ -45,6 +45,6 @@ hints:
   - en: '`kubectl get nodes -L topology.kubernetes.io/zone,hypervisor` shows what the nodes share.'
     ja: ノードが何を共有しているかは `kubectl get nodes -L topology.kubernetes.io/zone,hypervisor` で分かる。
   - en: Your shell is in site-a. Run `sim disconnect vpn`, and try kubectl both here and after `ssh site-b`.
-    ja: シェルは site-a にある。`sim disconnect vpn` の後、ここと `ssh site-b` の先の両方で kubectl を試そう。
+    ja: シェルは site-a にある。`sim disconnect vpn` を実行して、kubectl を試そう。次に `ssh site-b` で移動して、もう一度試そう。
   - en: '`sim power-off hv-1` stops only one machine, but two of the three etcd members run on it.'
-    ja: '`sim power-off hv-1` で止まるマシンは 1 台だが、投票者は 3 台中 2 台が止まる。'
+    ja: '`sim power-off hv-1` で止まるマシンは 1 台だけだ。しかしその上では、etcd のメンバー 3 台のうち 2 台が動いている。'

@@ -70,7 +70,7 @@ hints:
           name: data
           uid: …`
     ja: |-
-      その `uid` を消すと、PV は同じ名前の次の PVC 用に予約される。`kubectl edit pv pv-1` でその行を消そう。今の PVC はバインド済みなので、`app.yaml` を削除して適用し直す:
+      その `uid` を消すと、PV は、次に同じ名前で作られる PVC 用に予約される。今の PVC は、すでに別の PV にバインドされている。そこで、まず `kubectl edit pv pv-1` で `uid` の行を消そう。次に `app.yaml` のオブジェクトを削除し、このファイルを適用し直す:
       `spec:
         claimRef:
           name: data
@@ -87,7 +87,7 @@ debrief:
     ja: '`Retain` でディスクは残ったが、PV の `claimRef` には削除された PVC の UID が残っていた。同じ名前の新しい PVC は別のオブジェクトなので、新しいボリュームが作られた。'
   trap:
     en: A Released PV looks like garbage. Setting its reclaim policy to `Delete` deletes the disk at once.
-    ja: Released の PV は不要に見える。ポリシーを `Delete` にすると、ディスクは即座に削除される。
+    ja: Released の PV は不要に見える。しかし再クレームポリシーを `Delete` にすると、ディスクは即座に削除される。
   production:
     en: Remove only the `uid` from the `claimRef`. Removing the whole `claimRef` would let any PVC in the cluster take the data.
-    ja: '`claimRef` からは `uid` だけを消す。全体を消すと、クラスター内のどの PVC にもデータを取られるおそれがある。'
+    ja: '`claimRef` からは `uid` だけを消す。`claimRef` ごと消すと、クラスター内のどの PVC でもそのデータを使えてしまう。'

@@ -91,14 +91,14 @@ checks:
     prints: [orders.txt]
   - text:
       en: The payments are still in `/data/payments.txt`.
-      ja: '`/data/payments.txt` も残っている。'
+      ja: '支払いの記録が `/data/payments.txt` に残っている。'
     command: kubectl exec deploy/web -- cat /data/payments.txt
     prints: [payments.txt]
 hints:
   - en: '`kubectl get volumesnapshots` shows the name of the snapshot. A snapshot is restored into a new PVC, never into an existing one. Start from `restore.yaml`.'
-    ja: 名前は `kubectl get volumesnapshots` で分かる。スナップショットの復元先は常に新しい PVC で、既存の PVC には戻せない。`restore.yaml` を使おう。
+    ja: スナップショットの名前は `kubectl get volumesnapshots` で分かる。復元先は常に新しい PVC で、既存の PVC には戻せない。`restore.yaml` を使おう。
   - en: 'Once the helper pod runs, use `kubectl cp` twice: copy the file from that pod to your machine, and then to the shop''s pod.'
-    ja: helper の Pod が起動したら、`kubectl cp` で手元へ、さらにショップへとコピーしよう。
+    ja: helper の Pod が起動したら、`kubectl cp` を 2 回使おう。ファイルをその Pod から手元へコピーし、次に手元からショップの Pod へコピーする。
 solution:
   - sed -i 's/# dataSource/dataSource/; s/NAME/nightly/' restore.yaml
   - kubectl apply -f restore.yaml

@@ -3,7 +3,7 @@ title:
   ja: エージェントを一時停止して再開する
 description:
   en: The SandboxClaim `session-1` holds a pod, whose agent works on `notes.txt`, on a volume that `bind.sh` mounted into the running pod. End that session, and resume the work in a claim `session-2`. `on-node.sh` runs a command in a claim's emptyDir on the node, as in `sh on-node.sh session-1 'ls -A . data'`
-  ja: SandboxClaim `session-1` が確保した Pod で、エージェントが `notes.txt` を編集している。そのボリュームは、`bind.sh` が実行中の Pod にマウントしたものだ。このセッションを終了し、クレーム `session-2` で作業を再開しよう。`on-node.sh` は、ノード上のクレームの emptyDir でコマンドを実行する。たとえば `sh on-node.sh session-1 'ls -A . data'` で中身が見える。
+  ja: SandboxClaim `session-1` が確保した Pod で、エージェントが `notes.txt` を編集している。そのボリュームは、`bind.sh` が実行中の Pod にマウントしたものだ。このセッションを終了し、クレーム `session-2` で作業を再開しよう。`on-node.sh` はノード上でコマンドを実行する。実行する場所は、指定したクレームの emptyDir だ。たとえば `sh on-node.sh session-1 'ls -A . data'` で中身が見える。
 unit:
   en: Sandboxes and sites
   ja: サンドボックスと拠点
@@ -37,7 +37,7 @@ checks:
     prints: [notes.txt]
   - text:
       en: That agent writes to the PVC `notes`.
-      ja: その書き込みが PVC `notes` に届く。
+      ja: そのエージェントが PVC `notes` に書き込んでいる。
     command: |
       pod=$(kubectl get sandboxclaim session-2 -o jsonpath='{.status.sandbox.name}')
       kubectl exec "$pod" -- touch /work/data/probe
@@ -46,7 +46,7 @@ checks:
 traps:
   - text:
       en: The old agent was still working when it lost its volume, or when the new one started. Undo, and stop the old agent first.
-      ja: 最初のエージェントの作業中に、ボリュームを外したか、次のエージェントを開始した。元に戻して、先に止めよう。
+      ja: 古いエージェントがまだ作業しているうちに、ボリュームを外したか、新しいエージェントを起動した。操作を元に戻して、先に古いエージェントを止めよう。
     command: |
       pod=$(kubectl get sandboxclaim session-2 -o jsonpath='{.status.sandbox.name}')
       ! kubectl exec "$pod" -- grep ' from ' /work/data/notes.txt | sed -n 2p | grep bye
@@ -54,7 +54,7 @@ hints:
   - en: When a pod ends, the kubelet deletes everything in its emptyDir, including what is mounted there. Unmount `data` first.
     ja: Pod が終了すると、kubelet は emptyDir の中身を、そこにマウントされているものも含めてすべて削除する。先に `data` をアンマウントしよう。
   - en: The mount is busy because the agent works in it. The agent's script in `app.yaml` shows what makes it stop.
-    ja: マウントが busy なのは、エージェントがその中で作業しているからだ。止め方は `app.yaml` のスクリプトを読むと分かる。
+    ja: マウントが busy なのは、エージェントがその中で作業しているからだ。エージェントの止め方は、`app.yaml` のスクリプトを読むと分かる。
   - en: 'The claim has a finalizer. With `kubectl edit sandboxclaim session-1`, delete `finalizers` and its item from `metadata`, and then delete the claim. Apply `claim.yaml` with the new name, and run `sh bind.sh session-2`.'
     ja: 'クレームにはファイナライザーがある。`kubectl edit sandboxclaim session-1` で `metadata` から `finalizers` とその項目を消し、クレームを削除する。`claim.yaml` を新しい名前で適用し、`sh bind.sh session-2` を実行しよう。'
 solution:
@@ -71,7 +71,7 @@ mistake:
 debrief:
   cause:
     en: The files are on a PVC that no pod refers to, so they can follow the session to any warm pod. For the same reason, Kubernetes does not know about the mount, and never unmounts it.
-    ja: ファイルはどの Pod も参照していない PVC にあるので、どのウォーム Pod にでもセッションと一緒に移せる。同じ理由で Kubernetes はこのマウントを知らず、アンマウントもしない。
+    ja: ファイルは PVC にあり、その PVC はどの Pod からも参照されていない。だからファイルは、セッションと一緒にどのウォーム Pod へでも移せる。同じ理由で Kubernetes はこのマウントを知らず、アンマウントもしない。
   trap:
     en: If you remove the finalizer before the unmount, the kubelet empties the volume along with the emptyDir. A finalizer on the pod does not prevent that. After `umount -l`, an agent that is still running can go on writing.
     ja: アンマウントの前にファイナライザーを外すと、kubelet が emptyDir と一緒にボリュームの中身も消す。Pod のファイナライザーでは防げない。`umount -l` の後も、動いているエージェントは書き込みを続けられる。

@@ -95,7 +95,7 @@ checks:
 traps:
   - text:
       en: The pod is now tied to one node, and is down whenever that node is down. Change how the Deployment replaces its pod instead.
-      ja: Pod が 1 台のノードに固定され、そのノードが止まると動けなくなる。代わりに、Deployment が Pod を置き換える方法を変えよう。
+      ja: Pod が 1 台のノードに固定されてしまった。そのノードが止まると、Pod も止まる。代わりに、Deployment が Pod を置き換える方法を変えよう。
     command: |
       node=$(kubectl get pods -l app=web -o jsonpath='{.items[0].spec.nodeName}')
       kubectl get deploy/web -o jsonpath='{.spec.template.spec}' | grep -q $node
@@ -120,7 +120,7 @@ hints:
         replicas: 1
         strategy: {type: Recreate}`
     ja: |-
-      2 つの Pod が互いを待っている。strategy を `Recreate` にすると、古い Pod が先に止まる。`app.yaml` で Deployment の `spec` に追加し、「適用」を押そう:
+      古い Pod と新しい Pod が、互いを待っている。strategy を `Recreate` にすると、古い Pod が先に止まる。`app.yaml` で Deployment の `spec` にこの strategy を追加し、「適用」を押そう:
       `spec:
         replicas: 1
         strategy: {type: Recreate}`
@@ -132,10 +132,10 @@ mistake:
 debrief:
   cause:
     en: A rolling update starts the new pod before it stops the old one. The new pod was on another node, and a ReadWriteOnce disk attaches to only one node at a time.
-    ja: ローリングアップデートは、古い Pod を止める前に新しい Pod を起動する。新しい Pod は別のノードにあり、ReadWriteOnce のディスクは 1 つのノードにしかアタッチできない。
+    ja: ローリングアップデートは、古い Pod を止める前に新しい Pod を起動する。今回、新しい Pod は別のノードに置かれた。しかし ReadWriteOnce のディスクは、同時に 1 つのノードにしかアタッチできない。
   trap:
     en: Deleting the old pod or scaling to 0 helps once at best, and reinstalling with `kubectl delete -f app.yaml` deletes the data.
     ja: 古い Pod の削除や 0 へのスケールは、その場しのぎにしかならない。`kubectl delete -f app.yaml` で入れ直すとデータが消える。
   production:
     en: Give a Deployment with a ReadWriteOnce volume the strategy `Recreate`, and accept the short outage.
-    ja: ReadWriteOnce のボリュームを使う Deployment は strategy を `Recreate` にし、短い停止を受け入れる。
+    ja: ReadWriteOnce のボリュームを使う Deployment では、strategy を `Recreate` にし、短い停止を受け入れる。

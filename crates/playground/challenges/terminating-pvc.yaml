@@ -65,7 +65,7 @@ hints:
           uid: …
         persistentVolumeReclaimPolicy: Retain`
     ja: |-
-      まず `kubectl edit pv pv-1` でポリシーを `Retain` にする。その後で `web` を 0 にスケールし、`uid` の行を消して、`app.yaml` を適用し直そう:
+      まず `kubectl edit pv pv-1` で再クレームポリシーを `Retain` にする。次に `web` を 0 にスケールし、PV から `uid` の行を消す。最後に `app.yaml` を適用し直そう:
       `spec:
         claimRef:
           uid: …
@@ -81,10 +81,10 @@ mistake:
 debrief:
   cause:
     en: The finalizer `pvc-protection` only delays the deletion until no pod uses the PVC. The reclaim policy `Delete` would then have deleted the disk.
-    ja: ファイナライザー `pvc-protection` は、Pod が使わなくなるまで削除を遅らせるだけだ。その後は再クレームポリシー `Delete` によってディスクが削除されるところだった。
+    ja: ファイナライザー `pvc-protection` は、PVC を使う Pod がなくなるまで削除を遅らせるだけだ。その後は再クレームポリシー `Delete` によってディスクが削除されるところだった。
   trap:
     en: Everything still works, until the pod is next replaced and the deletion completes. Removing the finalizer deletes the PVC at once.
-    ja: すべて正常に見えるが、次に Pod が置き換わると削除が完了する。ファイナライザーを消せば即座に完了する。
+    ja: すべて正常に見えるが、次に Pod が置き換わると PVC の削除が完了する。ファイナライザーを外すと、PVC は即座に削除される。
   production:
     en: Set the PV's reclaim policy to `Retain` before you touch anything else, and take a backup while the pod still runs.
-    ja: 何よりも先に PV を `Retain` にし、Pod が動いているうちにバックアップを取る。
+    ja: 何よりも先に、PV の再クレームポリシーを `Retain` にする。そして、Pod が動いているうちにバックアップを取る。

@@ -100,7 +100,7 @@ hints:
       `nodeSelector:
         topology.kubernetes.io/zone: zone-2`
     ja: |-
-      ゾーンディスクは移動できないので、Pod を動かす。`app.yaml` からこの 2 行を消して「適用」を押そう:
+      ゾーンディスクは移動できないので、Pod のほうを移す。`app.yaml` からこの 2 行を消して「適用」を押そう:
       `nodeSelector:
         topology.kubernetes.io/zone: zone-2`
 solution:
@@ -111,10 +111,10 @@ mistake:
 debrief:
   cause:
     en: The new `nodeSelector` required zone-2, but the PV's node affinity ties its disk to zone-1. No node satisfies both.
-    ja: 新しい `nodeSelector` は zone-2 を要求したが、PV のノードアフィニティによりディスクは zone-1 に固定されている。両方を満たすノードはない。
+    ja: 新しい `nodeSelector` は zone-2 を要求していた。しかしディスクは、PV のノードアフィニティで zone-1 に固定されている。両方を満たすノードはない。
   trap:
     en: Recreating the PVC makes the pod start in zone-2, with a new and empty disk.
     ja: PVC を作り直すと Pod は zone-2 で起動するが、ディスクは新しい空のものになる。
   production:
     en: Run the pod in the zone of its volume. To move the data to another zone, restore a snapshot there, and keep the old PV until you have checked the copy.
-    ja: Pod をボリュームに合わせる。データを別のゾーンへ移すならスナップショットから復元し、コピーを確認するまで古い PV を残す。
+    ja: Pod は、ボリュームと同じゾーンで動かす。データを別のゾーンへ移すなら、そのゾーンでスナップショットから復元する。古い PV は、コピーを確認するまで残しておく。
