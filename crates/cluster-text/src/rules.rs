@@ -26,7 +26,7 @@ texts! {
         InvalidAccessModes:
             "{name} のアクセスモードが空か、併用できない組み合わせになっている。",
             "The access modes of {name} are missing or cannot be combined.";
-        InvalidSize: "{name} のサイズが 0 以下。", "The size of {name} is zero or negative.";
+        InvalidSize: "{name} のサイズが 0 以下になっている。", "The size of {name} is zero or negative.";
         UnboundClaimImmutable:
             "PVC {claim} はまだバインドされていない。",
             "PVC {claim} is not bound.";
@@ -143,7 +143,7 @@ texts! {
             "データソースが準備中か、削除中。",
             "The data source is not ready yet, or is being deleted.";
         SourceDriverMismatch:
-            "データソースは別のドライバーのボリューム。",
+            "データソースは別のドライバーに属している。",
             "The data source belongs to a different driver.";
         SourceTooLarge:
             "PVC {claim} の要求サイズがデータソースより小さい。",
@@ -167,7 +167,7 @@ texts! {
             "PVC {claim} の StorageClass が許可するトポロジーを、ドライバーが認識しない。",
             "The StorageClass of {claim} allows no topology known to the driver.";
         NoResizer:
-            "{volume} は外部コントローラーによる拡張を待っているが、このドライバーにはない。",
+            "{volume} は外部コントローラーによる拡張を待っているが、このドライバーにはそのコントローラーがない。",
             "{volume} is waiting for an external controller to expand it, but its driver has none.";
         Resizing: "{volume} を拡張中。", "{volume} is being expanded.";
         OfflineExpansionOnly:
@@ -177,7 +177,7 @@ texts! {
             "{volume} のディスクは拡張済み。ファイルシステムはマウント時に拡張される。",
             "{volume} was expanded; its filesystem is resized when it is mounted.";
         AttachedElsewhere:
-            "{volume} は {holder} にアタッチされており、同時にアタッチできるノードは 1 台。",
+            "{volume} は {holder} にアタッチされている。同時に 1 台のノードにしかアタッチできない。",
             "{volume} is attached to {holder} and allows only one node at a time.";
         PublishedToAnotherNode:
             "{volume} は {holder} にアタッチ済みのため、ドライバーが拒否した。",
@@ -201,13 +201,13 @@ texts! {
             "{node} の {volume} に対する呼び出しが実行中。",
             "A call for {volume} on {node} is in progress.";
         StillInUse:
-            "{volume} は {node} で使用中と報告されたまま。",
+            "{volume} は {node} で使用中と報告されたままだ。",
             "{volume} is still reported as in use on {node}.";
         InstanceNotFound:
             "{volume} のデタッチ元のマシンを、ドライバーが見つけられない。",
             "The driver cannot find the machine to detach {volume} from.";
         StillDesired:
-            "{node} の {pod} がまだボリュームを必要としていると見なされている。",
+            "{node} の {pod} には、まだボリュームが必要だと見なされている。",
             "{pod} on {node} is still considered to need the volume.";
         NotReportedInUse:
             "{node} は {volume} をまだ使用中と報告していない。",
@@ -225,7 +225,7 @@ texts! {
             "{volume} は ReadWriteOncePod で、{node} のほかの Pod が使用中。",
             "{volume} is ReadWriteOncePod, and another pod on {node} is using it.";
         SecondTargetPath:
-            "{node} の 2 つ目の Pod への {volume} のマウントを、ドライバーが拒否した。",
+            "ドライバーは、{node} の 2 つ目の Pod が {volume} をマウントするのを許可しない。",
             "The driver does not allow a second pod on {node} to mount {volume}.";
         ClaimUnbound:
             "{pod} の PVC がバインドされていない。",
@@ -288,17 +288,17 @@ texts! {
         ClaimNotFound: "対象の PVC が存在する必要がある。", "The PVC must exist.";
         VolumeNotFound: "対象の PV が存在する必要がある。", "The PV must exist.";
         DriverNotFound:
-            "シミュレートできるのは既知のドライバーだけ。実際のクラスターは受け付けるが、何も起きない。",
+            "シミュレートできるのは既知のドライバーだけだ。実際のクラスターはオブジェクトを受け付けるが、何も起きない。",
             "The simulator supports only known drivers. A real cluster accepts the object, and nothing happens.";
         WorkloadNotFound: "対象のワークロードが存在する必要がある。", "The workload must exist.";
         AttachmentNotFound:
             "対象の VolumeAttachment または呼び出しが存在する必要がある。",
             "The VolumeAttachment or call must exist.";
         AlreadyExists:
-            "名前は、名前空間と種類ごとに一意。",
+            "同じ名前空間では、同じ種類のオブジェクトに同じ名前は付けられない。",
             "Names are unique per kind within a namespace.";
         InvalidAccessModes:
-            "ReadWriteOncePod はほかのモードと併用できない。モードは 1 つ以上必要。",
+            "PV と PVC には、アクセスモードが 1 つ以上必要だ。ReadWriteOncePod はほかのモードと併用できない。",
             "A PV or PVC needs at least one access mode, and ReadWriteOncePod cannot be combined with others.";
         InvalidSize:
             "PVC の要求サイズは 0 より大きくする。",
@@ -317,7 +317,7 @@ texts! {
             "Expand each PVC individually. To change the template, delete the StatefulSet, orphaning its pods, and recreate it.";
         PodNotRunning: "書き込めるのは実行中のプロセスだけ。", "Only a running process can write.";
         ReadOnlyMount:
-            "書き込みを禁止するのは readOnly。アクセスモードは禁止しない。",
+            "書き込みを禁止するのは readOnly で、アクセスモードではない。",
             "Writes are prevented by readOnly, not by access modes.";
         DiskDetached:
             "デタッチされたディスクでは fsync が失敗する。fsync しない書き込みは、失われても成功したように見える。",
@@ -347,7 +347,7 @@ texts! {
             "podAffinity は、対象の Pod と同じトポロジードメインを要求する。",
             "Required pod affinity needs a matching pod in the same topology domain.";
         TopologySpread:
-            "ドメイン間の Pod 数の差は maxSkew まで。デフォルトでは cordon 中や NotReady のノードも数える。",
+            "ドメイン間の Pod 数の差は、maxSkew までしか許されない。デフォルトでは cordon 中や NotReady のノードも数える。",
             "Pod counts may differ between domains by at most maxSkew. By default, cordoned and NotReady nodes count too.";
         HostPortConflict:
             "同じ hostPort を使える Pod は、ノードごとに 1 つ。",
@@ -356,10 +356,10 @@ texts! {
             "Pod は、要求したリソースに空きがあるノードにだけスケジュールされる。",
             "A node must have enough free resources for the pod's requests.";
         ReadWriteOncePodConflict:
-            "ReadWriteOncePod を使えるのはクラスター全体で Pod 1 個。Terminating の Pod も数える。",
+            "ReadWriteOncePod の PVC を使える Pod は、クラスター全体で 1 つだけだ。Terminating の Pod も数える。",
             "ReadWriteOncePod allows one pod in the whole cluster, and Terminating pods count.";
         MaxVolumeCount:
-            "ノードごとのボリューム数の上限はドライバーが報告する。検査するのはスケジューラーだけ。",
+            "ノードごとのボリューム数の上限はドライバーが報告する。この上限を検査するのは、スケジューラーだけだ。",
             "The driver reports each node's volume limit, and only the scheduler enforces it.";
         VolumeNodeAffinityConflict:
             "ボリュームは作成された場所から移動できない。Pod をそこに配置するしかない。",
@@ -374,16 +374,16 @@ texts! {
             "Pod のノードが確定するのは、プロビジョニングの完了後。",
             "A pod is bound to its node only after its volumes are provisioned.";
         StorageClassNotFound:
-            "StorageClass がなければプロビジョニングされない。作成すれば再開する。",
+            "プロビジョニングには StorageClass が必要だ。StorageClass を作成すれば再開する。",
             "Provisioning needs the StorageClass, and resumes once it is created.";
         NoStorageClass:
-            "StorageClass のない PVC には空きの PV が必要。15 秒ごとに再試行される。",
+            "StorageClass のない PVC には、空きの PV が必要だ。バインドは 15 秒ごとに再試行される。",
             "A PVC without a StorageClass needs an available PV, and is retried every 15 s.";
         NoProvisioner:
             "プロビジョナーのない StorageClass は、管理者が作成した PV だけを使う。",
             "A StorageClass without a provisioner uses only statically provisioned PVs.";
         VolumeAlreadyBound:
-            "claimRef は uid で照合される。同名で再作成した PVC は別の PVC。",
+            "claimRef は uid で照合される。同名で再作成しても、別の PVC として扱われる。",
             "claimRef matches by uid, so a PVC recreated with the same name is a different PVC.";
         VolumeDeleting:
             "削除中の PV にはバインドできない。",
@@ -392,10 +392,10 @@ texts! {
             "PV の容量は要求サイズ以上が必要。10G は 10Gi より小さい。",
             "A PV must be at least as large as the request; 10G is less than 10Gi.";
         StorageClassMismatch:
-            "PV を名前で指定しても StorageClass の一致が必要。省略した PVC にはデフォルトの StorageClass が設定される。",
+            "PV を名前で指定しても、StorageClass は一致する必要がある。StorageClass を省略した PVC には、デフォルトが設定される。",
             "The StorageClass must match even if the PVC specifies a PV. A PVC that omits it gets the default.";
         AttributesMismatch:
-            "PV を名前で指定しても volumeAttributesClassName の一致が必要。",
+            "PV を名前で指定しても、volumeAttributesClassName は一致する必要がある。",
             "volumeAttributesClassName must match even if the PVC specifies a PV.";
         VolumeModeMismatch:
             "ファイルシステムと raw ブロックデバイスに互換性はない。",
@@ -410,7 +410,7 @@ texts! {
             "selector は既存の PV を選ぶためのもの。",
             "A selector only chooses among existing PVs.";
         WaitForFirstConsumer:
-            "WaitForFirstConsumer では、ノードを選ぶのはスケジューラーだけ。nodeName はスケジューラーを経由しない。",
+            "WaitForFirstConsumer では、スケジューラーだけがノードを選ぶ。nodeName を指定した Pod は、スケジューラーを経由しない。",
             "With WaitForFirstConsumer, only the scheduler selects the node, and nodeName bypasses it.";
         SourceUnsupported:
             "クローンができるかは、ドライバーの機能による。",
@@ -419,13 +419,13 @@ texts! {
             "データソースは PVC と同じ名前空間から検索される。",
             "The data source is looked up in the PVC's namespace.";
         SourceNotReady:
-            "データソースにできるのは、バインド済みの PVC だけ。それまで再試行される。",
+            "データソースにできるのは、バインド済みの PVC だけだ。バインドされるまで、プロビジョニングは再試行される。",
             "The source must be a bound PVC. Provisioning is retried until it is.";
         SourceDriverMismatch:
-            "データを読めるのは、作成したドライバーだけ。StorageClass は違ってもよい。",
+            "データソースを読めるのは、それを作成したドライバーだけだ。StorageClass は違ってもよい。",
             "Only the driver that created the source can read it. The StorageClass may differ.";
         SourceTooLarge:
-            "クローン元の PVC の要求サイズ以上が必要。",
+            "要求サイズは、クローン元の PVC の要求サイズ以上にする必要がある。",
             "The request must be at least the request of the PVC being cloned.";
         SourceVolumeModeMismatch:
             "コピーしても、ファイルシステムと raw ブロックは相互に変換されない。",
@@ -440,7 +440,7 @@ texts! {
             "読み取り専用のボリュームは、スナップショットやほかの PVC から作成しないと意味がない。",
             "A read-only volume is useful only if it is created from a snapshot or another PVC.";
         SizeOutOfRange:
-            "ドライバーにはサイズの制限がある。要求を小さくすれば再開する。",
+            "ドライバーにはサイズの制限がある。要求サイズを小さくすれば、処理が再開する。",
             "Drivers have size limits. Reducing the request lets the operation continue.";
         TopologyNotAllowed:
             "allowedTopologies のキーは、ドライバーがノードに登録するキーと一致する必要がある。",
@@ -452,16 +452,16 @@ texts! {
             "先にディスク、次にファイルシステムが拡張される。",
             "The disk is expanded first, then the filesystem.";
         OfflineExpansionOnly:
-            "アタッチ中は拡張できないドライバーがある。Pod を停止すれば再開する。",
+            "アタッチ中は拡張できないドライバーがある。Pod を停止すれば、拡張が再開する。",
             "Some drivers expand only detached volumes. Expansion continues once the pods have stopped.";
         FileSystemResizePending:
             "ファイルシステムは、読み書き可能な状態でマウントしているノードの kubelet が拡張する。",
             "The filesystem is expanded by the kubelet that mounts it read-write.";
         AttachedElsewhere:
-            "アタッチ済みと確認されている間は、別のノードにアタッチしない。Multi-Attach イベントは一度だけ記録され、1 時間で消える。",
+            "ボリュームが 1 台のノードにアタッチされている間、ほかのノードの Pod は待たされる。Multi-Attach イベントは一度だけ記録され、1 時間で消える。",
             "While a volume is attached to one node, pods on other nodes wait. The Multi-Attach event is recorded once and expires after an hour.";
         PublishedToAnotherNode:
-            "アタッチの状態が不確かなときは、ドライバーが拒否する。",
+            "アタッチの状態が不確かなとき、呼び出しを拒否するのはドライバーの役目だ。",
             "When the attachment state is uncertain, it is up to the driver to reject the call.";
         AttachLimitReached:
             "実際の上限が報告された値より小さいと、アタッチの段階で失敗する。",
@@ -470,7 +470,7 @@ texts! {
             "この組み合わせだけは CSI のアクセスモードに変換できない。",
             "This combination maps to no CSI access mode.";
         AttachmentDeleting:
-            "VolumeAttachment はボリュームとノード名の組ごとに 1 つ。古いものの削除後に次が作成される。",
+            "VolumeAttachment はボリュームとノード名の組ごとに 1 つしかない。古いものが削除されるまで、次は作成されない。",
             "There is one VolumeAttachment per volume and node name, so the old one must be deleted first.";
         VolumeMarkedForDeletion:
             "削除中の PV は、マウント済みの Pod では使えるが、別のノードにはアタッチされない。",
@@ -485,16 +485,16 @@ texts! {
             "再試行の間隔は、上限に達するまで失敗のたびに倍になる。",
             "The retry delay doubles with every failure, up to a limit.";
         OperationPending:
-            "呼び出しは、ボリュームごとに同時に 1 つまで。",
+            "1 つのボリュームへの呼び出しは、同時に 1 つしか実行されない。",
             "Only one call per volume runs at a time.";
         StillInUse:
-            "使用中のボリュームはデタッチされない。例外は、Ready でないノードで 6 分経過したときと、out-of-service テイントが付いたとき。",
+            "使用中のボリュームはデタッチされない。ただし、ノードが Ready でなく 6 分が経過した場合と、ノードに out-of-service テイントが付いた場合は除く。",
             "A volume in use is not detached, unless its node is not Ready and six minutes have passed, or the node is tainted out-of-service.";
         InstanceNotFound:
             "存在しないマシンからのデタッチは成功するはずだが、エラーを返すドライバーもある。",
             "Detaching from a deleted machine should succeed, but some drivers return an error.";
         StillDesired:
-            "API に存在し、最後の報告でコンテナが実行中の Pod は、ボリュームが必要と見なされる。6 分のタイマーも始まらない。",
+            "Pod が API に残っていて、最後の報告でも実行中なら、ボリュームはまだ必要と見なされる。そのため、6 分のタイマーは始まらない。",
             "A pod that exists in the API and was last reported as running still needs its volume, so the six-minute timer does not start.";
         NotReportedInUse:
             "kubelet は、ボリュームを使用中と報告してからアタッチを確認する。",
@@ -506,10 +506,10 @@ texts! {
             "ノード名が同じでも、ディスクは以前のマシンにアタッチされたまま。",
             "The node name is the same, but the disk is attached to the previous machine.";
         MountNodeAffinityMismatch:
-            "スケジューラーを経由しなくても、kubelet が再度検査する。",
+            "スケジューラーを経由しなくても、kubelet がノードアフィニティを検査する。",
             "The kubelet checks node affinity too, even if the scheduler is bypassed.";
         ReadWriteOncePodInUse:
-            "同じノード内では、kubelet が Pod 数を制限する。",
+            "同じノード内では、kubelet が Pod を 1 つに制限する。",
             "Within a node, the kubelet enforces the single-pod limit.";
         SecondTargetPath:
             "CSI の SINGLE_NODE_WRITER は厳密には Pod 1 個、Kubernetes の ReadWriteOnce はノード 1 台を意味する。多くのドライバーは Pod 1 個の制限を適用しない。",
@@ -527,7 +527,7 @@ texts! {
             "アタッチ中のボリュームは削除されない。",
             "An attached volume is not deleted.";
         ClaimIsSource:
-            "クローンのソースの PVC は、完了まで削除されない。完了後は、PVC を削除してもコピーは残る。",
+            "クローン元の PVC は、クローンが完了するまで削除されない。完了後は、元の PVC を削除してもコピーは残る。",
             "A PVC is not deleted while it is being cloned. Afterwards, the copy outlives it.";
         NodeMissing:
             "ローカルボリュームは、そのノードでしかクリーンアップできない。",
@@ -539,7 +539,7 @@ texts! {
             "Delete を指定していても、削除できるプラグインがなければ PV は Failed のまま残る。",
             "Even with the Delete policy, a PV that no plugin can delete remains as Failed.";
         ClaimInUse:
-            "スケジュール済みの Pod がある間は、Completed でも pvc-protection が PVC の削除を防ぐ。",
+            "スケジュール済みの Pod が PVC を使っている間は、pvc-protection が削除を防ぐ。Pod が Completed でも同じだ。",
             "The pvc-protection finalizer blocks deletion while a scheduled pod, even a Completed one, uses the PVC.";
         TerminationUnconfirmed:
             "Terminating の Pod の削除を完了するには、kubelet の確認、強制削除、Node の削除、out-of-service テイントのいずれかが必要。",
@@ -551,13 +551,13 @@ texts! {
             "whenScaled が Delete なら、PVC は Pod の後に削除される。スケールアップはその完了を待ち、空のボリュームで始まる。",
             "With whenScaled: Delete, the PVC is deleted after its pod. Scaling up waits for that and starts with an empty volume.";
         QuotaExceeded:
-            "ResourceQuota は作成時にだけ検査される。実行中の Pod でも、再作成は拒否されることがある。",
+            "ResourceQuota は作成時にだけ検査される。そのため、今動いている Pod でも、作り直すと拒否されることがある。",
             "Quotas are checked only on creation, so the replacement of a running pod can be rejected.";
         ClaimDeletionMissed:
             "StatefulSet コントローラーは PVC を監視しないため、PVC が削除されても同期しない。",
             "The StatefulSet controller does not watch PVCs, so deleting one does not trigger a sync.";
         RolloutWaiting:
-            "RollingUpdate は新しい Pod を待ってから古い Pod を削除する。1 つのボリュームを取り合うとデッドロックになる。古い Pod を削除しても、旧リビジョンがボリュームを再取得することがある。",
+            "RollingUpdate は新しい Pod を待ってから古い Pod を削除する。新旧の Pod が 1 つのボリュームを取り合うとデッドロックになる。古い Pod を削除しても、旧リビジョンがボリュームを再取得することがある。",
             "A RollingUpdate waits for the new pod before deleting the old one, so they deadlock over a single volume. If the old pod is deleted, the old revision may take the volume again.";
         TaintTolerated:
             "デフォルトでは、Pod は到達不能なノードを 300 秒間許容する。",

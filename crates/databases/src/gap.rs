@@ -73,7 +73,7 @@ impl Gap<'_> {
                 "given and generated IDs in one statement"
             ),
             Gap::ReservedIds => localized!(
-                "クエリの結果の行に自動採番する ID",
+                "クエリ結果の各行への ID の自動採番",
                 "generated IDs for the rows of a query"
             ),
             Gap::LargeTable => localized!("この大きさの行またはキー", "rows or keys of this size"),

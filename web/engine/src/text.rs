@@ -8,8 +8,8 @@ tsunagu_i18n::texts! {
 
         // The captions of the steps. Their Japanese verbs are those of the chapter.
         Provision: "{volume} を作る", "Provision {volume}";
-        Bind: "PVC {claim} に PV を用意する", "Find a PV for PVC {claim}";
-        Schedule: "{pod} を置くノードを決める", "Find a node for {pod}";
+        Bind: "PVC {claim} に PV が用意される", "Find a PV for PVC {claim}";
+        Schedule: "{pod} の配置先が決まる", "Find a node for {pod}";
         Attach: "{volume} を {node} に繋ぐ", "Attach {volume} to {node}";
         Mount: "{volume} を {pod} に見せる", "Mount {volume} in {pod}";
         Start: "{pod} を起動する", "Start {pod}";
@@ -41,7 +41,7 @@ tsunagu_i18n::texts! {
         MemberDown: "停止", "down";
         Votes: "etcd は {total} 台のうち {count} 台がつながっている。必要なのは {needed} 台。", "etcd: {count} of {total} voters connected, {needed} needed.";
         NoQuorum: "クォーラムが失われ、API が止まっている。", "Quorum is lost, and the API is down.";
-        LastRecorded: "各ステータスは最後に記録されたもの。", "Each status is the last one recorded.";
+        LastRecorded: "各ステータスは最後に記録された値だ。", "Each status is the last one recorded.";
         ApiViewOnly: "Kubernetes が把握している状態だけを描いている。", "Only what Kubernetes knows is drawn.";
         YourShell: "シェルはここ", "your shell";
         Warm: "ウォーム", "warm";
@@ -49,7 +49,7 @@ tsunagu_i18n::texts! {
         Driver: "CSI ドライバー", "CSI driver";
         Unscheduled: "ノードなし", "No node";
         CannotTake: "✕ 待機中の {pod} を置けない", "✕ cannot take pending {pod}";
-        Tainted: "✕ taint がある", "✕ has a taint";
+        Tainted: "✕ テイントあり", "✕ has a taint";
         NotSelected: "✕ {pod} の指定外", "✕ not selected by {pod}";
         OutOfReach: "✕ {volume} に届かない", "✕ cannot reach {volume}";
         NoVolume: "PV なし", "no PV";

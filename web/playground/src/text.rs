@@ -11,16 +11,16 @@ tsunagu_i18n::texts! {
         InvalidLink: "リンクが壊れているか大きすぎるため、開けなかった。", "The link is damaged or too large, so it was not opened.";
         NewerLink: "このリンクは新しいバージョンで作られたため、開けなかった。", "The link was made by a newer version of the playground, so it was not opened.";
         Unreadable:
-            "このチャレンジには、このバージョンでは読めない保存データがある。そのまま残してあり、エクスポートにも含まれる。",
+            "このチャレンジには、このバージョンでは読めない保存データがある。データはそのまま残してあり、エクスポートにも含まれる。",
             "This version cannot read the work that is saved for this challenge. That work is kept unchanged, and an export includes it.";
         Moved:
             "保存済みの作業を上書きしないように、ここからの作業は別に保存する。",
             "Your work continues as a separate entry, so that other saved work on this challenge is not overwritten.";
         ResultDiffers:
-            "保存された後にシミュレーターかチャレンジが変わり、同じコマンドの結果が当時と異なる。",
+            "コマンドを保存した後に、シミュレーターかチャレンジが変わった。そのため、結果が保存時と異なる。",
             "The simulator or the challenge has changed since these commands were saved, and they now have a different result.";
         ResultMayDiffer:
-            "保存された後にシミュレーターかチャレンジが変わったため、同じコマンドの結果が当時と異なるかもしれない。",
+            "コマンドを保存した後に、シミュレーターかチャレンジが変わった。結果が保存時と異なるかもしれない。",
             "The simulator or the challenge has changed since these commands were saved, so their result may differ.";
         NotSaved:
             "ブラウザのストレージが使えないか満杯のため、保存できていない作業がある。ページを閉じる前に、ファイルにエクスポートしよう。",
@@ -41,7 +41,7 @@ tsunagu_i18n::texts! {
             "実行中と実行待ちの入力を取り消し、その前の状態に戻した。",
             " Your work is restored, except for the running command and any queued after it.";
         Dropped:
-            "完了していないコマンドを取り消した。元のチャレンジでは ↑ で呼び出せる。",
+            "完了していないコマンドを取り消した。入力したチャレンジで ↑ を押すと呼び出せる。",
             "Unfinished commands were canceled. To recall them, press ↑ in the challenge where you typed them.";
         SetupStopped:
             "このチャレンジの準備は終わらなかったため、自動では再実行しない。",
@@ -52,13 +52,13 @@ tsunagu_i18n::texts! {
 
         LinkCopied: "リンクをコピーした。ここまでのコマンドとファイルが含まれる。", "The link is copied. It has your commands and files up to this moment.";
         ChallengeCopied:
-            "リンクをコピーした。チャレンジが未解決の状態で開く。",
+            "リンクをコピーした。開くと、未解決の状態から始まる。",
             "The link is copied. It opens the challenge unsolved.";
         LinkTooLong:
             "リンクが 8,000 文字を超えていて、チャットやメールでは途中で切れることがある。",
             "This link has more than 8,000 characters, and chat or mail programs may cut it off.";
         ChallengeTooLong:
-            "リンクには大きすぎるので、ファイルで送ろう。受け取った人は「チャレンジ」から開ける。",
+            "チャレンジが大きすぎてリンクにできない。ファイルで送ろう。受け取った人は「チャレンジ」から開ける。",
             "This challenge is too large for a link. Send it as a file, which the recipient can open from Challenges.";
         NotPreviewed:
             "最後の「プレビュー」より後の変更は含まれない。",
@@ -81,7 +81,7 @@ tsunagu_i18n::texts! {
         FromLink: "リンクを開いている。ここでの変更は、自分の作業とは別に保存される。", "You have opened a link. Changes here are saved apart from your own work. ";
         OwnWork: "自分の作業に戻る", "Return to it";
         ByOther:
-            "Tsunagu ではない誰かが作ったチャレンジだ。コマンドを本物のクラスターでそのまま実行しないこと。",
+            "これは第三者が作ったチャレンジだ。コマンドを本物のクラスターでそのまま実行しないこと。",
             "Someone else wrote this challenge. Do not trust its commands on a real cluster.";
         ByOtherMark: "他の人が作成", "By someone else";
 
@@ -109,13 +109,13 @@ tsunagu_i18n::texts! {
         ImportAdded: "追加した作業：", "Added: ";
         ImportUnreadable: "このバージョンでは読めなかった作業：", "This version could not read: ";
         ImportNotSaved: "ストレージに入らず、ページを閉じると消える作業：", "Not stored, so available only until you close this page: ";
-        ImportNothing: "ファイルの作業は、すべてこのブラウザにすでにある。", "This browser already has all the work in the file.";
+        ImportNothing: "ファイル内の作業は、すべてこのブラウザに保存済みだ。", "This browser already has all the work in the file.";
         Separator: "、", "; ";
         More: "ほか {count} 件", "and {count} more";
         FileTooLarge: "ファイルが上限の 20 MB を超えている。", "The file is larger than the limit of 20 MB.";
         FileNotRead: "ファイルを読み込めなかった。", "The browser could not read the file.";
         FileNotUtf8:
-            "ファイルの文字コードが UTF-8 ではないため、読み込まなかった。UTF-8 で保存し直してから、もう一度選ぶ。",
+            "ファイルの文字コードが UTF-8 ではないため、読み込まなかった。UTF-8 で保存し直してから、もう一度選ぼう。",
             "The file was not read, because it is not text in UTF-8. Save it as UTF-8, and choose it again.";
         SavedWork: "保存した作業", "Saved work";
         LinkedWork: "リンクから続けた作業", "Work continued from a link";
@@ -193,8 +193,8 @@ tsunagu_i18n::texts! {
         Apply: "適用", "Apply";
         SaveAndClose: "保存して閉じる", "Save and close";
         Preview: "プレビュー", "Preview";
-        TooLarge: "64,000 バイトを超えているため、コマンドを実行できない。", "No command runs while this file exceeds 64,000 bytes.";
-        EditorKeys: "Ctrl-Enter で適用。Esc の後の Tab でここから出る。", "Ctrl-Enter applies. Esc and then Tab leaves.";
+        TooLarge: "このファイルが 64,000 バイトを超える間は、コマンドを実行できない。", "No command runs while this file exceeds 64,000 bytes.";
+        EditorKeys: "Ctrl-Enter で適用。Esc、Tab の順に押すとここから出る。", "Ctrl-Enter applies. Esc and then Tab leaves.";
         PlainEditor:
             "エディターが使えないため、色分けなしで表示している。",
             "The full editor has failed, so this is a plain text area.";

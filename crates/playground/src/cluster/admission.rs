@@ -171,7 +171,7 @@ fn check_node_name(key: &Key, pod: &PodSpec, name: &Name, store: &Store, world: 
         return Ok(());
     }
     Err(Error::NotSimulated(localized!(
-        "存在しない、または Pod を拒否するノードを指す nodeName: {name}",
+        "nodeName: {name} (ノードが存在しないか、Pod を拒否する場合)",
         "nodeName: {name}, a node that does not exist or would reject the pod"
     )))
 }

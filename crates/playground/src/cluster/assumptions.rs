@@ -83,12 +83,12 @@ fn storage_note(cluster: &Cluster, source: Source) -> Option<Text> {
     match source {
         Source::Export(server, path) if serving_node(&cluster.model, &server).is_some() => {
             Some(localized!(
-                "{server}{path} はノードのディレクトリで、存在すればエクスポート済みのものとして扱う。ここでは、そのノードが停止してもアクセスできる。",
+                "{server}{path} はノードのディレクトリだ。存在すれば、エクスポート済みとして扱う。ここでは、そのノードが停止してもアクセスできる。",
                 "{server}{path} is a directory of a node, and is assumed to be exported if it exists. Here, it stays available while that node is down."
             ))
         }
         Source::Export(server, path) => Some(localized!(
-            "エクスポート {server}{path} は、サーバー名を解決できれば、存在して誰でも書き込めるものとして扱う。",
+            "サーバー名を解決できれば、エクスポート {server}{path} は存在し、誰でも書き込めるものとして扱う。",
             "If its server's name resolves, the export {server}{path} is assumed to exist, and to let everybody write."
         )),
         Source::Disk(disk) if !cluster.runtime.disks.contains_key(&disk) => {
@@ -155,14 +155,14 @@ fn driver_note(cluster: &Cluster, object: &Object) -> Option<Text> {
     let is_class = object.key.kind == Kind::CLASS;
     match drivers::implementation(cluster, driver) {
         Some(known) if is_class && platforms::is_static_only(known) => Some(localized!(
-            "{driver} はボリュームを作成しない。既存のバケットの PV が必要だ。",
+            "{driver} はボリュームを作成しない。既存のバケットを指す PV が必要だ。",
             "{driver} creates no volumes. It needs a PV for an existing bucket."
         )),
         Some(known) if known == driver => {
             (driver.contains('/') && driver != NO_PROVISIONER).then(|| provisioner_note(driver))
         }
         Some(known) if is_class => Some(localized!(
-            "{driver} は、それを宣言する Pod が動いている間、デフォルト設定の {known} として動く。",
+            "{driver} を宣言する Pod が動いている間、このプロビジョナーはデフォルト設定の {known} として動く。",
             "While a pod that declares {driver} is running, that provisioner acts like {known} with default settings."
         )),
         _ => Some(absent_driver_note(driver, is_class)),
@@ -192,12 +192,12 @@ fn absent_driver_note(name: &str, is_class: bool) -> Text {
 fn provisioner_note(name: &str) -> Text {
     if platforms::source_template(name).is_none() {
         localized!(
-            "{name} の PV は、ここでは CSI ボリュームとして表示される。実際のものは別の種類になる。",
+            "{name} の PV は、ここでは CSI ボリュームとして表示される。実際の PV は別の種類になる。",
             "The PVs of {name} appear as CSI volumes here. Real ones are of another type."
         )
     } else if drivers::is_in_tree(name) {
         localized!(
-            "実際のクラスターは {name} の処理を CSI ドライバーに任せ、イベントやアノテーションにもその名前を使う。",
+            "実際のクラスターは {name} の処理を CSI ドライバーに任せ、イベントやアノテーションにもそのドライバーの名前を使う。",
             "A real cluster hands {name} over to a CSI driver, and names that driver in events and annotations."
         )
     } else {

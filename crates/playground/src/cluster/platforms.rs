@@ -209,7 +209,7 @@ pub(super) fn delete_if_replaced(cluster: &mut Cluster, key: &Key, manifest: &Va
 
     let (kind, name) = (key.kind.name(), &key.name);
     cluster.runtime.notes.push(localized!(
-        "自動で追加された {kind} {name} を置き換えた。それを使って作成済みのものは変わらない。",
+        "自動で追加された {kind} {name} を置き換えた。置き換える前に作成されたオブジェクトは変わらない。",
         "Your {kind} {name} replaces the one that was added automatically. Objects created with the old one do not change."
     ));
     Ok(())
@@ -350,7 +350,7 @@ pub(super) fn note_differences(notes: &mut Notes, volume: &Object) {
     }
     if PLATFORMS.uses_smb.matches(provisioner) {
         notes.say(localized!(
-            "ここでは {provisioner} を NFS として扱う。実際のデフォルトは SMB で、所有者とパーミッションはマウント時に固定される。PostgreSQL などが起動しないことがある。",
+            "ここでは {provisioner} を NFS として扱う。実際のデフォルトは SMB で、所有者とパーミッションはマウント時に固定される。そのため、PostgreSQL などが起動しないことがある。",
             "Here, {provisioner} acts like NFS. The real default is SMB, where the mount fixes all owners and permissions, so that a server such as PostgreSQL may not start."
         ));
     }

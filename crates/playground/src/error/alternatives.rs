@@ -82,7 +82,7 @@ const ALTERNATIVES: &[Alternative] = &[
     },
     Alternative {
         names: "agents.x-k8s.io/v1beta1 extensions.agents.x-k8s.io/v1beta1",
-        ja: "late-binding シナリオで、ガイドと同じ v1alpha1 を使う。SandboxClaim は warmPoolRef のプールではなく、sandboxTemplateRef のテンプレートを指定する",
+        ja: "late-binding シナリオで、ガイドと同じ v1alpha1 を使う。その SandboxClaim では、warmPoolRef でプールを指定する代わりに、sandboxTemplateRef でテンプレートを指定する",
         en: "use the guide's v1alpha1 in the late-binding scenario; there, a SandboxClaim names a template in sandboxTemplateRef, not a pool in warmPoolRef",
     },
     Alternative {

@@ -147,7 +147,7 @@ impl System for Host<'_> {
         {
             let image = &container.image;
             let note = localized!(
-                "実際のイメージ {image} には {name} が入っていない。ここではどのイメージでも使える。",
+                "実際のイメージ {image} には {name} が入っていない。ここでは、どのイメージにも入っている。",
                 "The real image {image} does not come with {name}. Here, every image has it."
             );
             self.runtime.notes.say(note);

@@ -159,12 +159,12 @@ impl<'t> Paste<'t> {
         });
         let has_worked = self.has_command && status != Status::NotSimulated;
         let comment = (self.has_root_prompt && !has_worked).then(|| localized!(
-            "# で始まる行はコメント。root のプロンプトなら、# と出力を除いて実行しよう。",
+            "# で始まる行はコメントになる。# が root のプロンプトなら、# と出力を除いて実行しよう。",
             "A line that starts with # is a comment. If that is root's prompt, run the command without it and without its output."
         ));
         let yaml = self.is_yaml.then(|| {
             localized!(
-                "これはコマンドではなく YAML。エディターの新しいファイルに貼り付けよう。",
+                "これはコマンドではなく YAML だ。エディターの新しいファイルに貼り付けよう。",
                 "This is YAML, not a command. Paste it into a new file in the editor."
             )
         });
@@ -176,7 +176,7 @@ impl<'t> Paste<'t> {
         let delimiter = delimiter.filter(|it| self.text.lines().any(|line| line.trim() == *it));
         let document = delimiter.map(|delimiter| {
             localized!(
-                "ヒアドキュメントを終えるには、前後に空白のない {delimiter} だけの行が必要。",
+                "ヒアドキュメントを終えるには、前後に空白のない {delimiter} だけの行が必要だ。",
                 "The here-document ends only at a line with {delimiter} and no spaces around it."
             )
         });

@@ -61,7 +61,7 @@ fn identify_disk(cluster: &Cluster, disk: &str, spec: &mut VolumeSpec) -> Result
         }
         if spec.node_affinity != other.node_affinity || cluster.runtime.is_destroyed(id) {
             return Err(Error::NotSimulated(localized!(
-                "削除済み、または nodeAffinity が異なるディスクを指す PV",
+                "削除済みのディスクか、nodeAffinity が異なるディスクを指す PV",
                 "a PV for a disk that was deleted or has another nodeAffinity"
             )));
         }
@@ -136,7 +136,7 @@ fn rebind(
     let has_stale_uid = claim.is_none() && !volume.claim_uid().is_none_or(str::is_empty);
     if has_stale_uid || !reference["namespace"].is_string() {
         return Err(Error::NotSimulated(localized!(
-            "古い uid がある、または namespace と name がない claimRef への変更",
+            "claimRef の変更 (uid が古いか、namespace と name がない場合)",
             "a new claimRef with an old uid, or without a namespace and name"
         )));
     }

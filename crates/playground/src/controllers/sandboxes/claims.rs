@@ -36,7 +36,7 @@ fn acquire_sandbox(api: &mut Api<'_>, claim: &Object) -> Option<Object> {
         None => (create_sandbox(api, claim, &claim.key.name)?, "cold"),
     };
     api.notes.say(localized!(
-        "GKE のガイドに合わせて、クレームされた Pod にラベル {CLAIMED_BY} を付けている。オープンソース版のコントローラーは付けないので、そちらではクレームの .status.sandbox.name を読む。",
+        "GKE のガイドに合わせて、クレームされた Pod にラベル {CLAIMED_BY} を付けている。オープンソース版のコントローラーは、このラベルを付けない。そちらでは、クレームの .status.sandbox.name を読む。",
         "As in GKE's guide, a claimed pod gets the label {CLAIMED_BY}. The open-source controller does not set this label. With that controller, read the claim's .status.sandbox.name."
     ));
 

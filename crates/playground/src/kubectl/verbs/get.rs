@@ -128,7 +128,7 @@ impl Kubectl<'_, '_> {
         if start < called_at {
             let ago = age(called_at - start);
             self.note(&localized!(
-                "{ago} 前の変更からの経過を表示する。",
+                "最後の変更 ({ago} 前) 以降の経過を表示する。",
                 "This watch starts at the last change, {ago} ago."
             ));
         }

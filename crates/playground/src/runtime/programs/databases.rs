@@ -205,7 +205,7 @@ fn note_differences(host: &mut Host<'_>, server: &Server) {
 
     if host.is_in_use(server.directory()) {
         host.runtime.notes.say(localized!(
-            "2 つの {product} が同じファイルで動いている。コンテナが別だと、それを防ぐロックはない。実際には互いの書き込みが見えず、データが壊れることがあるが、それはシミュレートされない。",
+            "2 つの {product} が同じファイルで動いている。コンテナが別だと、それを防ぐロックはない。実際のサーバーは互いの書き込みが見えず、データを壊すことがある。この動作はシミュレートされない。",
             "Two {product} servers run on the same files. No lock prevents this across containers. Real servers miss each other's writes and can corrupt the data, which is not simulated."
         ));
     }

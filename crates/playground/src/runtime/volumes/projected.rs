@@ -70,7 +70,7 @@ impl Mounter<'_> {
         }
         if old.is_some() && kind != "downwardAPI" {
             self.runtime.notes.say(localized!(
-                "マウントされたファイルは、ここではすぐに更新される。実際の kubelet では 1 分ほどかかる。subPath のマウントは、どちらでも更新されない。",
+                "マウントされたファイルは、ここではすぐに更新される。実際の kubelet では 1 分ほどかかる。subPath のマウントは、ここでも実際の kubelet でも更新されない。",
                 "Mounted files are updated at once here. A real kubelet takes about a minute. Neither updates a subPath mount."
             ));
         }
