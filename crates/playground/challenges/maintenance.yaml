@@ -76,7 +76,7 @@ checks:
       api_is_up
       kubectl exec db-0 -- test -f /tmp/started || fail 'The database has stopped.' 'データベースが止まった。'
       test "$(for node in cp-1 cp-2 cp-3; do kubectl -n kube-system exec etcd-$node -- ls /tmp/started || true; done | wc -l)" -ge 2 ||
-        fail 'Two etcd members have stopped.' '投票者が 2 台止まった。'
+        fail 'Two etcd members have stopped.' 'etcd のメンバーが 2 台止まった。'
   - text:
       en: The pods of `db` are ready, with the image `db:1`.
       ja: '`db` の Pod が、イメージ `db:1` で Ready になっている。'
