@@ -9,8 +9,10 @@ pub enum Shape {
     Check,
     /// Failure.
     Cross,
-    /// Neutral.
+    /// Not decided yet.
     Dot,
+    /// Information.
+    Info,
     /// Waiting.
     Clock,
     /// Starts an animation.
@@ -58,6 +60,7 @@ pub fn Icon(props: &IconProps) -> Html {
         Shape::Check => "M3 8.5l3.2 3.2L13 4.8",
         Shape::Cross => "M4 4l8 8M12 4l-8 8",
         Shape::Dot => "M8 7.9v.2",
+        Shape::Info => "M8 3v.2M8 7.2V13",
         Shape::Clock => "M8 4.8V8l2.2 1.4M8 2.2a5.8 5.8 0 1 0 0 11.6A5.8 5.8 0 1 0 8 2.2",
         Shape::Play => "M5 3.5l7 4.5-7 4.5z",
         Shape::Question => "M5.5 6a2.5 2.5 0 1 1 3.6 2.2c-.8.4-1.1.9-1.1 1.8M8 12.8v.2",

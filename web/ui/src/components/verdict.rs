@@ -42,7 +42,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
     let shape = match tone {
         _ if *rejected => Shape::Cross,
         Tone::Danger => Shape::Question,
-        Tone::Plain => Shape::Dot,
+        Tone::Plain => Shape::Info,
         Tone::Success => Shape::Check,
     };
     html! {
