@@ -13,9 +13,9 @@ use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
 use tsunagu_figures::terminal;
 use tsunagu_i18n::Lang;
-use tsunagu_site::SiteText;
 use tsunagu_site::banner::banner;
-use tsunagu_ui::fragment;
+use tsunagu_site::{SiteText, paths};
+use tsunagu_ui::{ARROW, fragment};
 use yew::Renderer;
 use yew::prelude::*;
 
@@ -79,6 +79,9 @@ fn Page() -> Html {
                 <p class="notice" role="alert">{ PageText::InvalidLink.text(lang) }</p>
             }
             <DiagnosisPanel key={code.as_str()} {lang} {focus} {text} />
+            <a class="next-lesson" href={paths::error("index", lang)} target="_blank">
+                <strong>{ SiteText::ReferenceTitle.text(lang) }{ ARROW }</strong>
+            </a>
         </>
     };
     layout(

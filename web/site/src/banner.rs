@@ -19,7 +19,6 @@ pub fn banner(root: &str, language_control: Html, lang: Lang) -> Html {
             { link(paths::front(lang) + "#lessons", SiteText::Lessons) }
             { link(paths::playground(lang), SiteText::Playground) }
             { link(paths::diagnosis(lang), SiteText::DiagnosisLink) }
-            <a class="wide-only" href={format!("{root}{}", paths::error("index", lang))}>{ SiteText::ReferenceLink.text(lang) }</a>
             // The style sheet shows the label of the current theme.
             <button type="button" data-control="theme">
                 <span class="auto">{ SiteText::ThemeAuto.text(lang) }</span>

@@ -12,7 +12,7 @@ texts! {
         FrontDescription:
             "Kubernetes のボリュームの仕組みと壊れ方を、シミュレーターで動かして学ぶ。",
             "A short course on how Kubernetes volumes work and fail, with a simulator in every lesson.";
-        Lead: "Tsunagu は、仕組みと壊れ方を試せるシミュレーター。", "Tsunagu simulates how storage works and fails.";
+        Lead: "ボリュームを繋ぎ、壊して、仕組みを確かめよう。", "Attach a volume, break it, and see why.";
         Start: "最初のレッスンから始める", "Start with lesson 1";
         BetLead:
             "午前 3 時、2 つのクラスターで Pod が止まった。コマンド 1 つで別のノードへ移せる。",
@@ -59,7 +59,6 @@ texts! {
         DiagnosisLead:
             "kubectl の出力を貼ると、原因と対処が分かる。入力はブラウザの外に送信されない。",
             "Paste kubectl output to find the cause and a fix. Your input never leaves the browser.";
-        ReferenceLink: "エラー", "Errors";
         ReferenceTitle: "エラーメッセージから調べる", "Look up an error message";
         Skip: "本文へ移動", "Skip to content";
         LoadFailed: "ページの一部を読み込めませんでした。", "Part of this page could not be loaded.";
