@@ -52,37 +52,59 @@ const cues = (figure, selector, landmarks = []) =>
 const click = (figure, selector) => figure.locator(selector).click();
 const startPod = (figure, node) => click(figure, `[data-node="${node}"] [data-action="start-pod"]`);
 
-for (const [slug, controls] of Object.entries({
-  provision: ['[data-action="create-claim"]'],
-  volumes: ['[data-value="WaitForFirstConsumer"]', '[data-node="node-b"] [data-action="attach"]'],
-}))
-  test(`${slug}: the PVC's request travels, and then the volume appears`, site, async fixture => {
-    const figure = await openPaused(fixture, slug);
-    for (const control of controls) await click(figure, control);
-    const [claim, volume] = ['[data-term="pvc"]', '.file-disk'];
-    const requests = await cues(figure, '.request', [claim, volume]);
-    const request = requests.find(({ passes }) => passes[0] === claim);
-    assert.deepEqual(request?.passes, [claim, volume]);
-    assert.equal((await cues(figure, volume))[0].start, request.end);
-  });
+test("the PVC's request travels, and then the volume appears", site, async fixture => {
+  const figure = await openPaused(fixture, 'volumes');
+  await click(figure, '[data-value="WaitForFirstConsumer"]');
+  await click(figure, '[data-node="node-b"] [data-action="attach"]');
+  const [claim, volume] = ['[data-term="pvc"]', '.file-disk'];
+  const [request] = await cues(figure, '.request', [claim, volume]);
+  assert.deepEqual(request.passes, [claim, volume]);
+  assert.equal((await cues(figure, volume))[0].start, request.end);
+});
+
+test('a PVC reaches the storage through the Controller service', site, async fixture => {
+  const figure = await openPaused(fixture, 'provision');
+  await click(figure, '[data-action="create-claim"]');
+  const route = ['[data-term="pvc"]', '.caller', '.central .service', '.file-disk'];
+  const requests = await cues(figure, '.request', route);
+  const trips = requests.sort((a, b) => a.start - b.start).map(({ passes }) => passes);
+  assert.deepEqual(trips, [route.slice(0, 2), route.slice(1, 3), route.slice(2)]);
+  assert.equal((await cues(figure, '.call'))[0].start, requests[1].start);
+  assert.equal((await cues(figure, '.file-disk'))[0].start, requests[2].end);
+});
 
 test('an attach travels to the node and connects, and then a pod writes', site, async fixture => {
   const figure = await openPaused(fixture, 'attach-mount');
   assert.deepEqual(await cues(figure, '*'), [], 'nothing moves before a click');
-  await click(figure, '[data-action="attach"]');
+  await click(figure, '[data-node="node-a"] [data-action="attach"]');
   assert.equal(
     await figure.locator('[data-attached="true"]').count(),
     1,
     'the click does not wait',
   );
-  const [attach] = await cues(figure, '.request', ['.file-disk', '.port']);
-  assert.deepEqual([attach.passes[0], attach.passes.at(-1)], ['.file-disk', '.port']);
+  const requests = await cues(figure, '.request', ['.file-disk', '.port']);
+  const attach = requests.find(({ passes }) => passes.at(-1) === '.port');
+  assert.equal(attach.passes[0], '.file-disk');
   assert.equal((await cues(figure, '.line'))[0].start, attach.end);
 
   await click(figure, '[data-action="mount"]');
-  assert.deepEqual(await cues(figure, '.request'), [], 'the next click ends an animation');
+  const local = ['.node .caller', '.node .service'];
+  assert.deepEqual(
+    (await cues(figure, '.request', local)).map(({ passes }) => passes),
+    [local],
+    'the next click ends an animation, and a mount stays on its node',
+  );
   const [write] = await cues(figure, '.data', ['.file-disk', '[data-pod]']);
   assert.deepEqual([write.passes[0], write.passes.at(-1)], ['[data-pod]', '.file-disk']);
+});
+
+test('with WaitForFirstConsumer, the pod waits while its disk grows', site, async fixture => {
+  const figure = await openPaused(fixture, 'zones');
+  await click(figure, '[data-action="create-claim"]');
+  await click(figure, '[data-action="start-pod"]');
+  const [disk] = await cues(figure, '[data-binding="WaitForFirstConsumer"] .file-disk');
+  const [pod] = await cues(figure, '.node [data-pod]');
+  assert.ok(disk.end - disk.start > 1000 && pod.start >= disk.end);
 });
 
 test('a rejected attach bounces off its reason, until it is off screen', site, async fixture => {

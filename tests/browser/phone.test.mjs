@@ -161,7 +161,7 @@ for (const lang of ['ja', 'en']) {
       { ...options, url: `/page/${lang}/` },
       async ({ page }) => {
         const introduction = await page.locator('h1, .lead').allInnerTexts();
-        assert.match(introduction.join(), /Kubernetes.*Tsunagu/);
+        assert.match(introduction.join(), /Kubernetes.*(Attach a volume|ボリュームを繋ぎ)/);
         let bottom = 0;
         for (const part of ['h1', '.lead', '#volumes .file-disk', '#volumes .suggested']) {
           const { y, height } = await page.locator(part).boundingBox();
@@ -171,6 +171,15 @@ for (const lang of ['ja', 'en']) {
         assert.ok(bottom <= options.viewport.height, `the button ends at ${bottom} px`);
       },
     );
+
+  test(
+    `on a small phone, the first lesson has its first button on the first screen, ${lang}`,
+    { ...phone, url: `/page/${lang}/volumes/` },
+    async ({ page }) => {
+      const button = page.locator('[data-figure]').first().locator('.suggested');
+      assert.ok(await button.evaluate(isOnScreen));
+    },
+  );
 
   test(
     `on a small phone, the front page's demo can be followed to its end without scrolling, ${lang}`,

@@ -20,7 +20,7 @@ use tsunagu_tests::stored::{PATH, TEXT, assert_all_open, samples, variants};
 /// The `data-*` attributes that describe the state of a figure, rather than its drawing.
 const STATE: &str = "outcome playback provisioned volume-zone binding failure node attached pod \
     unconfirmed volume phase policy status leader writes member domain part user state flows works \
-    files correct";
+    files correct kind";
 
 /// Returns the state that a figure's HTML shows, in words such as `node=node-a` and `on=Recreate`.
 fn facts(html: &str) -> Vec<String> {
@@ -94,7 +94,7 @@ fn the_samples_cover_every_figure_and_every_action() {
         };
     }
     cover!(volumes::Scene::ALL.map(volumes::Scene::slug), (volumes::Settings, Vec<volumes::UserAction>):
-        volumes::UserAction, volume::AccessMode, volume::VolumeBindingMode);
+        volumes::UserAction, volumes::Class, volume::AccessMode, volume::VolumeBindingMode);
     cover!(["rollout"], rollout::FigureState: rollout::Setup, rollout::Target);
     cover!(["unreachable"], Vec<unreachable::Click>: unreachable::UserAction, examples::Failure);
     cover!(["downtime", "failover", "node-failure"], node_failure::FigureState:

@@ -43,7 +43,7 @@ export interface TsunaguAttributes {
   state?: string;
   /**
    * `chapter` hides undo, redo and the link button, and the two access modes of `volumes` that the
-   * chapter's demo lacks. Defaults to `full`.
+   * chapter's demo lacks. In Japanese, the chapter's figures then use its words. Defaults to `full`.
    */
   controls?: 'full' | 'chapter';
   /** For the playground: the name of a built-in challenge, or the text of a challenge file. */

@@ -187,8 +187,8 @@ class TsunaguDemo extends HTMLElement {
       if (!this.isConnected) return;
       // Upgrading an element reports each of its attributes as added, and must keep its markup.
       if (oldValue === null) return this.#updateRecording();
-      if (name === 'lang') this.#loadPrerendered();
-      else if (name !== 'controls') this.#reset();
+      if (name === 'lang' || name === 'controls') this.#loadPrerendered();
+      else this.#reset();
       viewportObserver.observe(this); // the previous download may have failed
     } else if (this.#bundle === this.#mountedBundle) {
       this.#showFigure();
@@ -341,7 +341,7 @@ class TsunaguDemo extends HTMLElement {
       loadEditor,
       startEngine: this.#startEngine,
       introReplies: bundles.playground.module?.introReplies[lang],
-      // Whether to show the undo, redo and permalink controls.
+      // Whether to show the undo, redo and permalink controls, and to use the standard terms.
       full: this.getAttribute('controls') !== 'chapter',
     };
   }

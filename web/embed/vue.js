@@ -10,7 +10,7 @@ import { defineComponent, h, onMounted } from 'vue';
  * initial state before any other file has loaded.
  *
  * `name` is the name of the figure, and `style` is its CSS. `markup` takes an object with `lang`,
- * `state` and `challenge`, and returns the HTML of the initial state.
+ * `state`, `challenge` and `full`, and returns the HTML of the initial state.
  */
 export function defineFigure({ name, style, markup }) {
   return defineComponent({
@@ -28,6 +28,7 @@ export function defineFigure({ name, style, markup }) {
           lang: /^en\b/i.test(props.lang) ? 'en' : 'ja',
           state: props.state,
           challenge: props.challenge ?? props.scenario,
+          full: props.controls !== 'chapter',
         });
         return `<style>${style}</style>${html}`;
       };

@@ -3,6 +3,7 @@
 //! "The chapter's demo" is [`Scene::Full`], which reproduces the demo in the book chapter "CSI and
 //! volumes" (see the README). The other scenes are small figures that lead up to it.
 
+mod calls;
 mod cluster;
 mod demo;
 mod scene;
@@ -10,7 +11,8 @@ mod session;
 pub mod text;
 pub mod to_cluster;
 
-pub use cluster::Cluster;
-pub use demo::{History, NODE_A, NODE_B, Setting, Settings, UserAction, latest_claim};
+pub use calls::{Call, Service};
+pub use cluster::{Cluster, Contact};
+pub use demo::{Class, History, NODE_A, NODE_B, Setting, Settings, UserAction, latest_claim};
 pub use scene::Scene;
 pub use session::Session;

@@ -96,6 +96,27 @@ fn chapter_controls_omit_undo_and_links() {
 }
 
 #[test]
+fn chapter_controls_select_the_chapters_words() {
+    for (figure, standard, chapter) in [
+        ("provision", "「PVC を作成」", "「要求を出す」"),
+        ("attach-mount", "「アタッチ」", "「繋ぐ」"),
+        ("moving", "強制デタッチ", "応答を待たずに外す"),
+        ("zones", "PV なし", "実体なし"),
+    ] {
+        let usual = figure_html(figure, "", Lang::Ja);
+        let in_book = figure_html_with_chapter_controls(figure, Lang::Ja);
+        assert!(
+            usual.contains(standard) && !usual.contains(chapter),
+            "{figure}"
+        );
+        assert!(
+            in_book.contains(chapter) && !in_book.contains(standard),
+            "{figure}"
+        );
+    }
+}
+
+#[test]
 fn invalid_link_shows_an_alert_and_resets_the_figure() {
     let cases = [
         ("volumes", "nonsense", "not a Tsunagu link"),
@@ -117,9 +138,10 @@ fn invalid_link_shows_an_alert_and_resets_the_figure() {
         let notice = html.split_once("role=\"alert\"").expect(link).1;
         let notice = notice.split(['>', '<']).nth(1).unwrap_or_default();
         assert!(notice.contains(expected), "{name} {link}: {notice}");
-        let figure = name.replace("nowhere", "provision");
-        assert_eq!(count(&html, "data-figure", &figure), 1, "{link}");
-        assert_eq!(count(&html, "data-attached", "true"), 0, "{link}");
+        let opening = figure_html(&name.replace("nowhere", "sharing"), "", Lang::En);
+        let (_, figure) = opening.split_once("data-figure").expect("a figure");
+        let (picture, _) = figure.split_once("class=\"actions\"").expect("buttons");
+        assert!(html.contains(picture), "{link}");
     }
 }
 

@@ -59,6 +59,15 @@ const CLAIMS: &[(&str, &[&str])] = &[
         "until the volume is detached",
         &["0/1 ContainerCreating", "Multi-Attach"],
     ),
+    ("got an SSD", &["data Bound fast", "type: SSD"]),
+    ("refused before calling CSI", &["Multi-Attach"]),
+    (
+        "keeps writing to the disk",
+        &["node-a NotReady", "pv-1 node-a true"],
+    ),
+    ("the unmount cannot be confirmed", &["web-1 Terminating"]),
+    ("The detach waits", &["node-a NotReady", "pv-1 node-a true"]),
+    ("node-a responds again", &["node-a Ready"]),
     ("start by themselves", &["1/1 Running", "! Multi-Attach"]),
     (
         "is not scheduled",
@@ -255,10 +264,12 @@ fn volumes_states() -> Vec<String> {
                     scene,
                     history,
                     waiting,
+                    contact,
+                    next_class,
                     ..
                 } = next.cluster();
                 if seen.insert(format!(
-                    "{scene:?} {waiting:?} {:?} {:?}",
+                    "{scene:?} {waiting:?} {contact:?} {next_class:?} {:?} {:?}",
                     history.now(),
                     history.last()
                 )) {

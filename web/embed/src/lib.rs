@@ -46,7 +46,7 @@ struct Attributes {
     lang: String,
     /// A permalink code to start from, or an empty string.
     state: String,
-    /// Whether to show the undo, redo and permalink controls.
+    /// See [`FigureViewProps::full`].
     full: bool,
     /// See [`FigureViewProps::copy`].
     #[serde(default)]

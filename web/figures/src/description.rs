@@ -13,6 +13,7 @@ texts! {
         PossiblyInUse: "{name} からは外したが、使用中かもしれない", "detached from {name}, but possibly in use there";
         MountedIn: "{name} がマウント中", "mounted in {name}";
         OpenIn: "アンマウント済みだが、{name} が開いたまま", "unmounted, but still open in {name}";
+        Called: "（{name} の呼び出しを受けた）", "received the call {name}";
         Location: "（場所：{name}）", "in {name}";
         UsedBy: "（{name} が依存）", "used by {name}";
         Links: "（{name} を結ぶ）", "links {name}";

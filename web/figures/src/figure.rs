@@ -129,7 +129,8 @@ pub struct FigureProps {
     /// The moment at which the clock of that state is paused.
     #[prop_or_default]
     pub moment: Option<Moment>,
-    /// Whether to show the undo, redo and permalink controls that the figure has.
+    /// Whether to show the undo, redo and permalink controls that the figure has. Without them, the
+    /// figures of the book chapter also use the chapter's Japanese words.
     #[prop_or(true)]
     pub full: bool,
     /// The name under which the reader's discoveries are kept, if they survive a reload.
@@ -208,7 +209,7 @@ pub struct FigureViewProps {
     pub state: AttrValue,
     /// The display language.
     pub lang: Lang,
-    /// Whether to show the undo, redo and permalink controls. See [`FigureProps::full`].
+    /// See [`FigureProps::full`].
     #[prop_or(true)]
     pub full: bool,
     /// Identifies this copy of the figure on its origin. Each copy has its own hints.

@@ -44,7 +44,11 @@ pub const CHAPTER: Bundle = Bundle {
         volumes::MOVING,
         volumes::ZONES,
     ],
-    style: include_str!("volumes/volumes.css"),
+    style: concat!(
+        include_str!("volumes/volumes.css"),
+        include_str!("volumes/services.css"),
+        include_str!("volumes/zones.css"),
+    ),
 };
 
 /// The figures that run only the `cluster` simulator.

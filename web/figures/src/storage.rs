@@ -179,6 +179,8 @@ pub(crate) struct Script {
 impl Script {
     /// The time that a token takes between the volume and a node, in milliseconds.
     const TRIP: u32 = 420;
+    /// The style of a node or a service that is not highlighted.
+    const UNLIT: &str = r#""borderColor":"var(--tsunagu-border)","boxShadow":"none""#;
 
     pub(crate) fn new(scope: String) -> Script {
         Script {
@@ -215,22 +217,39 @@ impl Script {
         script
     }
 
-    /// The PVC's request travels to the place of the volume, which then appears.
-    pub(crate) fn provision(&mut self) {
-        let route = [
-            self.select(".claim [data-term=pvc]"),
-            self.select(".file-disk"),
-        ];
+    /// A request travels from the element that matches one selector to another.
+    pub(crate) fn send(&mut self, from: &str, to: &str) {
+        let route = [self.select(from), self.select(to)];
         self.travel(&route, Token::Request, Direction::Forward);
-        self.appear(".file-disk");
+    }
+
+    /// A request travels from the `.caller` in an element to its `.service`, with the name of the
+    /// `.call`. The service then lights up.
+    pub(crate) fn call(&mut self, element: &str) {
+        let [caller, call, service] =
+            [".caller", ".call", ".service"].map(|it| format!("{element} {it}"));
+        self.appear(&call);
+        let descent = Cue::change_from(self.now, self.select(&call), r#""translate":"0 -1.2em""#);
+        self.cues.push(descent.lasting(Script::TRIP));
+        self.send(&caller, &service);
+        self.change(&service, Script::UNLIT);
+    }
+
+    /// The elements that match each selector change gradually from its style, for `duration`
+    /// milliseconds.
+    pub(crate) fn grow(&mut self, duration: u32, changes: &[(&str, &'static str)]) {
+        for &(selector, from) in changes {
+            let cue = Cue::change_from(self.now, self.select(selector), from);
+            self.cues.push(cue.lasting(duration));
+        }
+        self.now += duration;
     }
 
     /// An attach request travels to a node. The line then appears, and the node is highlighted.
     pub(crate) fn attach(&mut self, node: Column) {
         self.travel(&self.route(node, None), Token::Request, Direction::Forward);
         self.appear(&format!(".attachment.{} .line", node.class()));
-        let unlit = r#""borderColor":"var(--tsunagu-border)","boxShadow":"none""#;
-        self.change(&format!(".node.{}", node.class()), unlit);
+        self.change(&format!(".node.{}", node.class()), Script::UNLIT);
     }
 
     /// A rejected request travels to a node and bounces back, and the reason appears.
@@ -279,7 +298,7 @@ impl Script {
     }
 
     /// Hides the matching elements until the previous step has ended.
-    fn appear(&mut self, selector: &str) {
+    pub(crate) fn appear(&mut self, selector: &str) {
         self.cues.push(Cue::appear(self.now, self.select(selector)));
     }
 

@@ -2,9 +2,11 @@
 //!
 //! All its figures share one component. A [`Scene`] selects the initial state and the controls.
 
+mod controls;
 mod discoveries;
 mod motion;
 mod picture;
+mod services;
 mod settings;
 #[cfg(test)]
 mod tests;
@@ -35,9 +37,9 @@ macro_rules! scene {
 
 /// The demo from the book chapter "CSI and volumes", with every control.
 pub const FIGURE: Figure = scene!(Full);
-/// A PVC gets a volume.
+/// A PVC gets the kind of disk that its StorageClass asks for.
 pub const PROVISION: Figure = scene!(Provision);
-/// The volume is attached, and then mounted.
+/// The two services of a CSI driver attach the volume, and then mount it.
 pub const ATTACH_MOUNT: Figure = scene!(AttachMount);
 /// A second pod shares the volume, and a second node is rejected.
 pub const SHARING: Figure = scene!(Sharing);
@@ -63,6 +65,10 @@ impl State for Session {
 
     fn is_small(&self) -> bool {
         self.scene() != Scene::Full
+    }
+
+    fn in_chapter_words(&self) -> Option<Session> {
+        Some(Session::in_chapter_words(self.clone()))
     }
 
     fn permalink(&self) -> String {
@@ -127,7 +133,11 @@ impl State for Session {
         let volume = self.cluster().volume();
         let zone = volume.and_then(|volume| volume.zone.as_ref());
         View {
-            class: classes!("volumes", (scene != Scene::Full).then_some("small")),
+            class: classes!(
+                "volumes",
+                (scene != Scene::Full).then_some("small"),
+                scene.has_services().then_some("with-services")
+            ),
             data: vec![
                 (
                     "data-provisioned",
@@ -149,7 +159,7 @@ impl State for Session {
                 </>
             },
             verdicts: verdicts(self, lang),
-            takeaway: messages::takeaway(scene, lang),
+            takeaway: messages::takeaway(self.cluster(), lang),
             ..View::default()
         }
     }

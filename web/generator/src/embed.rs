@@ -11,6 +11,7 @@
 //! | `assets-HASH/styles/BUNDLE.js` | The CSS that only this bundle needs | `tsunagu.js` |
 //! | `styles/BUNDLE.css` | All the CSS of the bundle | The snippets and the Vue components |
 //! | `snippets/FIGURE.LANG.html` | The element, with the initial state inside | The author |
+//! | `snippets/chapter/FIGURE.ja.html` | The same with `controls="chapter"` | The author |
 //! | `vue/FIGURE.vue` | A component that renders the same | The author |
 
 use crate::output::Output;
@@ -19,10 +20,10 @@ use crate::{playground, wasm};
 use anyhow::Result;
 use serde_json::{Map, json};
 use std::slice;
-use tsunagu_figures::BUNDLES;
 use tsunagu_figures::figure::{Figure, FigureView};
 use tsunagu_figures::prerender::render;
 use tsunagu_figures::style::stylesheet;
+use tsunagu_figures::{BUNDLES, CHAPTER};
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::INTRO;
 use tsunagu_ui::components::Prerendered;
@@ -131,25 +132,34 @@ fn styles() -> impl Iterator<Item = (&'static str, &'static str)> {
     figures.chain([(PLAYGROUND, tsunagu_playground_page::STYLE)])
 }
 
-/// Renders a figure in each language.
+/// Renders a figure in each language, and a figure of the book chapter also in the chapter's words.
 fn prerender(figure: &'static Figure, bundle: &'static str) -> PrerenderedFigure {
     let (name, figures) = (figure.slug, slice::from_ref(figure));
     let (mut screens, mut snippets) = (Map::new(), Vec::new());
-    for lang in Lang::ALL {
+    let in_chapter = (bundle == CHAPTER.name).then_some((Lang::Ja, false));
+    for (lang, full) in Lang::ALL
+        .map(|lang| (lang, true))
+        .into_iter()
+        .chain(in_chapter)
+    {
         let html = render(html! {
-            <Prerendered {lang}><FigureView {figures} slug={name} {lang} /></Prerendered>
+            <Prerendered {lang}><FigureView {figures} slug={name} {lang} {full} /></Prerendered>
         });
         let tag = lang.tag();
-        screens.insert(tag.into(), html.clone().into());
+        let (directory, controls) = match full {
+            true => ("", ""),
+            false => ("chapter/", " controls=\"chapter\""),
+        };
+        screens.insert(format!("{directory}{tag}"), html.clone().into());
         snippets.push(Snippet {
-            name: format!("{name}.{tag}"),
-            attributes: format!("lesson=\"{name}\" lang=\"{tag}\""),
+            name: format!("{directory}{name}.{tag}"),
+            attributes: format!("lesson=\"{name}\" lang=\"{tag}\"{controls}"),
             html,
         });
     }
     let script = format!(
         "const screens = {:#};\n\n\
-         const markup = ({{ lang }}) => screens[lang];\n",
+         const markup = ({{ lang, full }}) => screens[full ? lang : `chapter/${{lang}}`] ?? screens[lang];\n",
         json!(screens)
     );
     PrerenderedFigure {

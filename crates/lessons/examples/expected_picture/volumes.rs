@@ -3,7 +3,7 @@
 
 use crate::Expected;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, to_cluster};
+use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Service, Session, to_cluster};
 use tsunagu_model::Step;
 use tsunagu_model::volume::{AccessMode, Event, Rule};
 
@@ -25,7 +25,7 @@ fn expect_cluster(expected: &mut Expected, cluster: &Cluster) {
     };
     let world = cluster.history.now();
     let volume = cluster.volume();
-    let outcome = cluster.history.last().map_or("ok", Step::slug);
+    let outcome = cluster.last_steps().last().map_or("ok", Step::slug);
     // The scheduler, not the attach, rejects a second pod for ReadWriteOncePod.
     let is_scheduled = cluster.settings.mode != AccessMode::ReadWriteOncePod
         || volume.is_none_or(|it| it.mount_count() == 0);
@@ -57,6 +57,12 @@ fn expect_cluster(expected: &mut Expected, cluster: &Cluster) {
     count(".attachment.blocked", is_blocked.into());
     count("[data-pod].waiting", cluster.waiting.len());
     count(".file:has(.garbled)", cluster.is_damaged().into());
+    count(".node.left.cut-off", cluster.is_cut_off().into());
+    if cluster.scene.has_services() {
+        let has_called = |service| cluster.calls().iter().any(|it| it.service == service);
+        count(".central .call", has_called(Service::Controller).into());
+        count(".node .call", has_called(Service::Node(NODE_A)).into());
+    }
     if outcome == "still-mounted" {
         count(".attachment.attached .refusal", 1);
     }

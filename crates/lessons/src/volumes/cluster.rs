@@ -3,7 +3,9 @@
 //! A *step* is one simulator command with its outcome. One action of the reader can take several
 //! steps. A pod is *unconfirmed* if it may still be running after a force detach.
 
-use super::demo::{History, NODE_A, NODE_B, Setting, Settings, UserAction, latest_claim};
+mod actions;
+
+use super::demo::{Class, History, NODE_A, NODE_B, Setting, Settings, UserAction, latest_claim};
 use super::scene::Scene;
 use alloc::vec::Vec;
 use tsunagu_model::names::{Name, NodeId};
@@ -19,6 +21,17 @@ pub(super) enum Change {
     Setting(Setting),
 }
 
+/// Whether node-a responds to the control plane.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Contact {
+    /// It responds.
+    Responding,
+    /// It does not respond, but its pods keep running.
+    CutOff,
+    /// It is cut off, so it has not received the request to stop its pods.
+    StopUnanswered,
+}
+
 /// One of the clusters that a figure shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cluster {
@@ -30,10 +43,16 @@ pub struct Cluster {
     pub history: History,
     /// The pods that exist but do not mount the volume yet, oldest first. [`Scene::Full`] has none.
     pub waiting: Vec<PodRef>,
-    /// Each pod that has mounted the volume, oldest first. If the pod corrupted the data by writing
-    /// at the same time as a pod on another node, it is paired with the name of that pod (see
-    /// [`Volume::rival_writers`]).
-    pub mounts: Vec<(Name, Option<Name>)>,
+    /// The pod that wrote each line of the file, oldest first. If the pod corrupted the data by
+    /// writing at the same time as a pod on another node, it is paired with the name of that pod
+    /// (see [`Volume::rival_writers`]).
+    pub writes: Vec<(Name, Option<Name>)>,
+    /// The StorageClass that the next PVC names.
+    pub next_class: Class,
+    /// Whether node-a responds.
+    pub contact: Contact,
+    /// Whether the Japanese text uses the words of the book chapter instead of the standard terms.
+    pub(super) has_chapter_words: bool,
     /// The number of pods that have been created, so that no name is used twice.
     created: usize,
     /// What the reader did last. A permalink does not record which setting was changed last.
@@ -53,7 +72,10 @@ impl Cluster {
                 _ => settings.initial_state(),
             }),
             waiting: Vec::new(),
-            mounts: Vec::new(),
+            writes: Vec::new(),
+            next_class: Class::Usual,
+            contact: Contact::Responding,
+            has_chapter_words: scene == Scene::Full,
             created: 0,
             last_change: None,
             first_new_step: 0,
@@ -89,10 +111,50 @@ impl Cluster {
         world.volume_of(latest_claim(world)).ok()
     }
 
-    /// Returns why the last step was rejected, if it was.
+    /// Returns the StorageClass of the PV or, without one, of the next PVC.
+    #[must_use]
+    pub fn class(&self) -> Class {
+        let volume = self.volume();
+        volume.map_or(self.next_class, |it| Class::ALL[it.class.index()])
+    }
+
+    /// Returns whether a PVC has ever named this StorageClass.
+    #[must_use]
+    pub fn has_used(&self, used: Class) -> bool {
+        self.history.events().any(|event| {
+            matches!(event, Event::ClaimCreated { class, .. } if Class::ALL[class.index()] == used)
+        })
+    }
+
+    /// Returns whether the PV is of another StorageClass than an earlier PV.
+    #[must_use]
+    pub fn has_changed_class(&self) -> bool {
+        self.volume().is_some() && Class::ALL.into_iter().all(|class| self.has_used(class))
+    }
+
+    /// Returns whether node-a is cut off from the control plane.
+    #[must_use]
+    pub fn is_cut_off(&self) -> bool {
+        self.contact != Contact::Responding
+    }
+
+    /// Returns whether node-a has the volume mounted, and cannot report an unmount.
+    #[must_use]
+    pub fn is_mounted_out_of_reach(&self) -> bool {
+        self.is_cut_off() && self.is_used_on(NODE_A)
+    }
+
+    /// Returns whether the reader's last action was an unmount that did not reach node-a.
+    #[must_use]
+    pub fn has_just_gone_unanswered(&self) -> bool {
+        self.last_change == Some(Change::Action(UserAction::UnmountAll))
+            && self.is_mounted_out_of_reach()
+    }
+
+    /// Returns why the last step of the reader's last action was rejected, if it was.
     #[must_use]
     pub fn rejection(&self) -> Option<&Rejection> {
-        self.history.last()?.rejection()
+        self.last_steps().last()?.rejection()
     }
 
     /// Returns whether the volume is attached to this node.
@@ -121,10 +183,11 @@ impl Cluster {
         self.is_used_on(node) || self.unconfirmed().iter().any(|pod| pod.node == node)
     }
 
-    /// Returns whether a pod on node-b uses the volume, and no older pod may still be running.
+    /// Returns whether a pod on node-b uses the intact volume, and no older pod may still be
+    /// running.
     #[must_use]
     pub fn has_moved_safely(&self) -> bool {
-        self.is_used_on(NODE_B) && self.unconfirmed().is_empty()
+        self.is_used_on(NODE_B) && self.unconfirmed().is_empty() && !self.is_damaged()
     }
 
     /// Returns whether two nodes may be writing to block storage right now.
@@ -138,16 +201,15 @@ impl Cluster {
     /// the writers does not repair the data.
     #[must_use]
     pub fn is_damaged(&self) -> bool {
-        self.mounts.iter().any(|(_, rival)| rival.is_some())
+        self.writes.iter().any(|(_, rival)| rival.is_some())
     }
 
     /// Returns why the volume cannot be attached to a node, or `None` if it can be or already is.
     #[must_use]
     pub fn attach_rejection(&self, node: NodeId) -> Option<Rejection> {
         let world = self.history.now();
-        world
-            .decide(&UserAction::Attach(node).command(self.settings, world))
-            .err()
+        let claim = latest_claim(world);
+        world.decide(&Command::Attach { claim, node }).err()
     }
 
     /// Returns the node that a rejection concerns: the node that could not get the volume, or else
@@ -185,140 +247,5 @@ impl Cluster {
             Rule::AttachedElsewhere if has_its_only_pod => Rule::ReadWriteOncePodConflict,
             rule => rule,
         }
-    }
-
-    pub(super) fn apply(&mut self, action: UserAction) {
-        let (world, waiting) = (self.history.now().clone(), self.waiting.clone());
-        self.first_new_step = self.history.past().len();
-        self.perform(action);
-        let is_unchanged = world == *self.history.now() && waiting == self.waiting;
-        self.last_change = Some(if is_unchanged {
-            Change::Nothing
-        } else {
-            Change::Action(action)
-        });
-    }
-
-    fn perform(&mut self, action: UserAction) {
-        let claim = latest_claim(self.history.now());
-        match action {
-            UserAction::StartPod(node) => {
-                self.create_pod(node);
-                self.attach_and_mount(self.waiting.len() - 1);
-            }
-            UserAction::StopPods(node) => {
-                self.waiting.retain(|pod| pod.node != node);
-                let attachment = self.volume().and_then(|volume| volume.attachment_on(node));
-                for pod in attachment.map(|it| it.pods.clone()).unwrap_or_default() {
-                    self.execute(Command::Unmount { claim, node, pod });
-                }
-                self.run(action);
-                self.retry(false);
-            }
-            // The reader takes the place of the controllers, for the one pod of this scene.
-            UserAction::Mount(node) if self.scene == Scene::AttachMount => {
-                let pod = Name::numbered("web-", self.created);
-                if self.execute(Command::Mount { claim, node, pod }) {
-                    self.waiting.clear();
-                }
-            }
-            _ => {
-                if self.run(action) && self.scene != Scene::AttachMount {
-                    self.retry(action == UserAction::CreateClaim);
-                }
-            }
-        }
-    }
-
-    fn run(&mut self, action: UserAction) -> bool {
-        self.execute(action.command(self.settings, self.history.now()))
-    }
-
-    /// Applies a command, and returns whether it was accepted.
-    fn execute(&mut self, command: Command) -> bool {
-        let step = self.history.apply(command);
-        let is_accepted = step.outcome.is_ok();
-        let mounted = step.events().iter().find_map(|event| match event {
-            Event::Mounted { pod, .. } => Some(pod.clone()),
-            _ => None,
-        });
-        if let Some(pod) = mounted {
-            let rival = self.volume().and_then(|it| it.rival_writers().next());
-            self.mounts.push((pod, rival.map(|it| it.pod.clone())));
-        }
-        is_accepted
-    }
-
-    fn create_pod(&mut self, node: NodeId) {
-        self.created += 1;
-        let pod = Name::numbered("web-", self.created);
-        self.waiting.push(PodRef { node, pod });
-    }
-
-    /// Starts each waiting pod that can start now. A pod that still cannot start is recorded as a
-    /// rejected step only if `is_new_attempt`, because the controllers report a failure once.
-    fn retry(&mut self, is_new_attempt: bool) {
-        let mut index = 0;
-        while let Some(pod) = self.waiting.get(index) {
-            let is_tried = is_new_attempt || self.attach_rejection(pod.node).is_none();
-            index += usize::from(!(is_tried && self.attach_and_mount(index)));
-        }
-    }
-
-    /// Tries to start the waiting pod with this index, and returns whether it started.
-    fn attach_and_mount(&mut self, index: usize) -> bool {
-        let PodRef { node, pod } = self.waiting[index].clone();
-        let claim = latest_claim(self.history.now());
-        let has_started =
-            self.run(UserAction::Attach(node)) && self.execute(Command::Mount { claim, node, pod });
-        if has_started {
-            self.waiting.remove(index);
-        }
-        has_started
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use UserAction::{CreateClaim, Detach, StartPod, StopPods, UnmountAll};
-    use alloc::format;
-    use alloc::string::String;
-
-    /// Returns the running pods and then the waiting ones, each with the index of its node.
-    fn pods(scene: Scene, settings: Settings, actions: &[UserAction]) -> [String; 2] {
-        let mut cluster = Cluster::new(scene, settings);
-        actions.iter().for_each(|&action| cluster.apply(action));
-        let name = |node: NodeId, pod: &Name| format!("{pod}@{} ", node.index());
-        let attachments = cluster.volume().into_iter().flat_map(|it| &it.attachments);
-        let running = attachments.flat_map(|it| it.pods.iter().map(|pod| name(it.node, pod)));
-        let waiting = cluster.waiting.iter().map(|it| name(it.node, &it.pod));
-        [running.collect(), waiting.collect()]
-    }
-
-    #[test]
-    fn a_pod_waits_on_its_node_and_starts_once_the_volume_is_free() {
-        let sharing = |actions| pods(Scene::Sharing, Settings::default(), actions);
-        let actions = [StartPod(NODE_B), StartPod(NODE_A), StopPods(NODE_A)];
-        assert_eq!(sharing(&actions[..2]), ["web-1@0 web-3@0 ", "web-2@1 "]);
-        assert_eq!(sharing(&actions), ["web-2@1 ", ""]);
-        assert_eq!(
-            sharing(&[StartPod(NODE_B), StopPods(NODE_B)]),
-            ["web-1@0 ", ""]
-        );
-
-        let moving = |actions| pods(Scene::Moving, Settings::default(), actions);
-        let actions = [StartPod(NODE_B), UnmountAll, Detach];
-        assert_eq!(moving(&actions[..2]), ["", "web-2@1 "]);
-        assert_eq!(moving(&actions), ["web-2@1 ", ""]);
-    }
-
-    #[test]
-    fn a_pod_that_is_older_than_its_pvc_starts_when_that_is_created() {
-        let actions = [StartPod(NODE_B), CreateClaim];
-        assert_eq!(
-            pods(Scene::Zones, Settings::default(), &actions),
-            ["web-1@1 ", ""]
-        );
     }
 }

@@ -74,6 +74,40 @@ impl Setting {
     }
 }
 
+/// A StorageClass that the PVC can name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum Class {
+    /// The class that every figure starts with.
+    Usual,
+    /// A class of the same driver that asks for faster disks.
+    Fast,
+}
+
+impl Class {
+    /// Both classes, in the order of the cluster's initial state.
+    pub const ALL: [Class; 2] = [Class::Usual, Class::Fast];
+
+    /// Returns the name of the StorageClass. The usual class is named after its driver: `nfs` for
+    /// ReadWriteMany, which a block disk does not support, and otherwise `disk`.
+    #[must_use]
+    pub const fn name(self, mode: AccessMode) -> &'static str {
+        match (self, mode) {
+            (Class::Fast, _) => "fast",
+            (Class::Usual, AccessMode::ReadWriteMany) => "nfs",
+            (Class::Usual, _) => "disk",
+        }
+    }
+
+    /// Returns the kind of disk that the class's parameters ask the driver for.
+    #[must_use]
+    pub const fn kind(self) -> &'static str {
+        match self {
+            Class::Usual => "HDD",
+            Class::Fast => "SSD",
+        }
+    }
+}
+
 /// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum UserAction {
@@ -95,6 +129,10 @@ pub enum UserAction {
     StartPod(NodeId),
     /// Deletes the pods on this node, which unmounts and detaches the volume there.
     StopPods(NodeId),
+    /// Selects the StorageClass that the next PVC names.
+    UseClass(Class),
+    /// Cuts node-a off from the control plane, or reconnects it. The node still reaches the disk.
+    ToggleCutOff,
 }
 
 impl Default for Settings {
@@ -126,46 +164,37 @@ impl Settings {
         (world, ClaimId::from_index(0))
     }
 
-    /// Returns the initial state of a [`History`]: the two nodes, the StorageClass and the PVC.
+    /// Returns the initial state of a [`History`]: the two nodes, the StorageClasses and the PVC.
     #[must_use]
     pub fn initial_state(self) -> InitialState {
-        self.cluster([Command::CreateClaim(self.claim())].into())
+        self.cluster([Command::CreateClaim(self.claim(Class::Usual))].into())
     }
 
-    /// Returns an initial state with the two nodes and the StorageClass, in which `commands` have
-    /// been applied.
+    /// Returns an initial state with the two nodes and the StorageClasses, in which `commands`
+    /// have been applied.
     pub(super) fn cluster(self, commands: Vec<Command>) -> InitialState {
         let node = |name, zone| Node {
             name: Name::new_unchecked(name),
             zone: self.zone(zone),
         };
         let nodes = [node("node-a", "zone-a"), node("node-b", "zone-b")];
-        let class = StorageClass {
-            name: self.class_name(),
+        let classes = Class::ALL.map(|class| StorageClass {
+            name: Name::new_unchecked(class.name(self.mode)),
             binding_mode: self.binding,
             reclaim_policy: self.reclaim,
-        };
-        InitialState::new([class].into(), nodes.into(), commands).expect("the node names differ")
+        });
+        InitialState::new(classes.into(), nodes.into(), commands).expect("the node names differ")
     }
 
-    fn claim(self) -> ClaimSpec {
+    pub(super) fn claim(self, class: Class) -> ClaimSpec {
         let is_immediate = self.binding == VolumeBindingMode::Immediate;
         ClaimSpec {
             name: Name::new_unchecked("data"),
-            class: self.class_name(),
+            class: Name::new_unchecked(class.name(self.mode)),
             size_gib: 20,
             mode: self.mode,
             zone: self.zone("zone-a").filter(|_| is_immediate),
         }
-    }
-
-    /// Returns the name of the StorageClass, which is also the name of its driver: `nfs` for
-    /// ReadWriteMany, which a block disk does not support, and otherwise `disk`.
-    fn class_name(self) -> Name {
-        Name::new_unchecked(match self.mode {
-            AccessMode::ReadWriteMany => "nfs",
-            _ => "disk",
-        })
     }
 
     fn zone(self, name: &str) -> Option<Zone> {
@@ -177,27 +206,4 @@ impl Settings {
 #[must_use]
 pub fn latest_claim(world: &World) -> ClaimId {
     world.claim_ids().last().unwrap_or(ClaimId::from_index(0))
-}
-
-impl UserAction {
-    /// Returns the command of this action in a cluster that was created with `settings`. For
-    /// `StartPod` and `StopPods`, this is only the attach to, or the detach from, their node.
-    pub(super) fn command(self, settings: Settings, world: &World) -> Command {
-        let claim = latest_claim(world);
-        match self {
-            UserAction::Attach(node) | UserAction::StartPod(node) => {
-                Command::Attach { claim, node }
-            }
-            UserAction::Mount(node) => world.next_mount(claim, node),
-            UserAction::UnmountAll => Command::UnmountAll { claim },
-            UserAction::Detach => Command::Detach { claim, node: None },
-            UserAction::StopPods(node) => Command::Detach {
-                claim,
-                node: Some(node),
-            },
-            UserAction::ForceDetach => Command::ForceDetach { claim, node: None },
-            UserAction::DeleteClaim => Command::DeleteClaim { claim },
-            UserAction::CreateClaim => Command::CreateClaim(settings.claim()),
-        }
-    }
 }

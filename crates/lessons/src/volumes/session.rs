@@ -92,10 +92,25 @@ impl Session {
         &self.clusters[0]
     }
 
-    /// Returns `ok`, or the slug of the rule that rejected the last step in the first cluster.
+    /// Returns `ok`, the slug of the rule that rejected the last step in the first cluster, or
+    /// `unmount-unconfirmed` if the last action did not reach its node.
     #[must_use]
     pub fn outcome(&self) -> &'static str {
-        self.cluster().history.last().map_or("ok", Step::slug)
+        let cluster = self.cluster();
+        if cluster.has_just_gone_unanswered() {
+            return "unmount-unconfirmed";
+        }
+        cluster.last_steps().last().map_or("ok", Step::slug)
+    }
+
+    /// Returns the same state, with its Japanese text in the words of the book chapter.
+    /// [`Scene::Full`] always has those words.
+    #[must_use]
+    pub fn in_chapter_words(mut self) -> Session {
+        for cluster in &mut self.clusters {
+            cluster.has_chapter_words = true;
+        }
+        self
     }
 
     /// Returns a link to this state.

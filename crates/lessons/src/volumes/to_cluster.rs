@@ -5,7 +5,7 @@
 //! pods that may still be running after a force detach, because Kubernetes no longer knows about
 //! them.
 
-use super::{Cluster, NODE_A, Scene, latest_claim};
+use super::{Class, Cluster, Contact, NODE_A, Scene, latest_claim};
 use alloc::vec::Vec;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
@@ -22,6 +22,8 @@ const SETTLE_TIME: Millis = Millis::minutes(5);
 /// Long enough for the scheduler and the attach/detach controller to emit their first events, but
 /// too short for an attach or a detach to complete.
 const FIRST_EVENTS_TIME: Millis = Millis(200);
+/// Long enough for a node that is cut off to become NotReady, but too short for an eviction.
+const NOT_READY_TIME: Millis = Millis::minutes(1);
 
 /// Converts the figure's current state. Returns the cluster and all events that occurred in it.
 #[must_use]
@@ -38,6 +40,10 @@ pub fn convert(figure: &Cluster) -> (World, Vec<Event>) {
     }
     if let Some(volume) = figure.volume() {
         builder.add_attachments(volume);
+        // An attachment without pods would be gone before the cluster noticed the node.
+        if figure.is_cut_off() && volume.attachments.iter().all(|it| !it.pods.is_empty()) {
+            builder.cut_off();
+        }
     }
     for PodRef { node, pod } in figure.waiting.iter().chain(&implied_pod(figure)) {
         builder.add_pod(*node, pod.clone());
@@ -56,21 +62,22 @@ pub fn convert(figure: &Cluster) -> (World, Vec<Event>) {
     (builder.world, builder.events)
 }
 
-/// Returns a pod for the attach or mount that was just rejected in [`Scene::Full`], if any. That
-/// scene draws no such pod, but Kubernetes attaches and mounts a volume only for a pod.
+/// Returns a pod for the attach or mount that was just rejected, if the figure draws none that
+/// waits for it. Kubernetes attaches and mounts a volume only for a pod.
 #[must_use]
 pub fn implied_pod(figure: &Cluster) -> Option<PodRef> {
-    let step = figure
-        .history
-        .last()
-        .filter(|_| figure.scene == Scene::Full)?;
-    step.rejection()?;
-    let (volume::Command::Attach { node, .. } | volume::Command::Mount { node, .. }) = step.command
+    figure.rejection()?;
+    let (volume::Command::Attach { node, .. } | volume::Command::Mount { node, .. }) =
+        figure.history.last()?.command
     else {
         return None;
     };
     let pod = Name::new_unchecked("example");
-    Some(PodRef { node, pod })
+    (figure.waiting.iter().all(|it| it.node != node)).then_some(PodRef { node, pod })
+}
+
+fn driver_name(figure: &Cluster) -> Name {
+    Name::new_unchecked(Class::Usual.name(figure.settings.mode))
 }
 
 fn empty_cluster(figure: &Cluster) -> World {
@@ -81,9 +88,10 @@ fn empty_cluster(figure: &Cluster) -> World {
         // The figure has chosen a driver that supports the access mode.
         multi_node: MultiNodeSupport::Always,
         attach_required: figure.settings.mode != volume::AccessMode::ReadWriteMany,
-        ..CsiDriver::disk(initial_state.classes()[0].name.clone())
+        ..CsiDriver::disk(driver_name(figure))
     };
-    let class = |class: &volume::StorageClass| StorageClass {
+    let class = &initial_state.classes()[figure.class() as usize];
+    let class = StorageClass {
         binding_mode: class.binding_mode,
         reclaim_policy: class.reclaim_policy,
         ..StorageClass::new(class.name.clone(), driver.name.clone())
@@ -93,7 +101,7 @@ fn empty_cluster(figure: &Cluster) -> World {
         ..NodeSpec::new(node.name.clone())
     };
     let mut initial_state = InitialState {
-        classes: initial_state.classes().iter().map(class).collect(),
+        classes: [class].into(),
         nodes: initial_state.nodes().iter().map(node).collect(),
         drivers: [driver].into(),
         ..InitialState::default()
@@ -133,7 +141,7 @@ impl ClusterBuilder<'_> {
                 }),
                 node_affinity: terms_for_any_label(zone_labels.collect()),
                 reclaim_policy: volume.reclaim,
-                ..VolumeSpec::new(volume.name.clone(), spec.class.clone(), size.clone())
+                ..VolumeSpec::new(volume.name.clone(), driver_name(self.figure), size.clone())
             }));
         }
         self.apply(&Command::CreateClaim(ClaimSpec {
@@ -171,6 +179,17 @@ impl ClusterBuilder<'_> {
         }
         let exists = |world: &World, id| world.pod(id).is_some_and(|pod| !pod.removed);
         self.advance_until(|world| !temporary.iter().any(|&id| exists(world, id)));
+    }
+
+    /// Cuts node-a off, and deletes its pods if the reader has tried to stop them.
+    fn cut_off(&mut self) {
+        self.apply(&Command::Disconnect(NODE_A));
+        self.apply(&Command::Advance(NOT_READY_TIME));
+        if self.figure.contact == Contact::StopUnanswered && self.figure.is_used_on(NODE_A) {
+            for pod in Vec::from_iter(self.world.pods().map(|(id, _)| id)) {
+                self.apply(&Command::DeletePod(pod));
+            }
+        }
     }
 
     fn advance_until(&mut self, is_done: impl Fn(&World) -> bool) {

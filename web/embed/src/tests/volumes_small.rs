@@ -16,7 +16,7 @@ fn pods(figure: &MountedFigure, scope: &str) -> Vec<String> {
 #[wasm_bindgen_test]
 async fn a_pvc_gets_one_volume_which_is_deleted_with_it() {
     let figure = MountedFigure::new("provision").await;
-    assert_eq!(figure.count(".file-disk.present, [data-node]"), 0);
+    assert_eq!(figure.count(".file-disk.present, .call"), 0);
     figure.click_action("create-claim").await;
     figure.assert_verdict_contains("pv-1 was provisioned for the PVC");
     figure.click_action("create-claim").await;
@@ -27,6 +27,20 @@ async fn a_pvc_gets_one_volume_which_is_deleted_with_it() {
 }
 
 #[wasm_bindgen_test]
+async fn the_class_decides_the_kind_of_a_new_disk_only() {
+    let figure = MountedFigure::new("provision").await;
+    figure.click_action("create-claim").await;
+    assert_eq!(figure.text(".central .call"), "CreateVolume");
+    figure.click("[data-value=fast]").await;
+    assert_eq!(figure.text(".file"), "HDD");
+    figure.click_action("delete-claim").await;
+    assert_eq!(figure.text(".central .call"), "DeleteVolume");
+    figure.click_action("create-claim").await;
+    assert_eq!(figure.text(".file"), "SSD");
+    assert!(figure.has_takeaway());
+}
+
+#[wasm_bindgen_test]
 async fn a_mount_needs_an_attach() {
     let figure = MountedFigure::new("attach-mount").await;
     figure.click_action("mount").await;
@@ -34,8 +48,18 @@ async fn a_mount_needs_an_attach() {
     assert_eq!(figure.attributes(".waiting", "data-pod"), ["web-1"]);
     figure.click_action("attach").await;
     assert_eq!(figure.count(".refusal, [data-pod]:not(.waiting)"), 0);
+    assert_eq!(figure.text(".central .call"), "ControllerPublishVolume");
     figure.click_action("mount").await;
     assert_eq!(pods(&figure, "[data-attached=true]"), ["web-1"]);
+    assert_eq!(figure.text(".call"), "NodePublishVolume");
+    assert_eq!(figure.count("[data-node=node-a] .called"), 1);
+    figure
+        .click("[data-node=node-b] [data-action=attach]")
+        .await;
+    assert_eq!(
+        (figure.count(".central .no-call"), figure.count(".call")),
+        (1, 0)
+    );
     assert!(figure.has_takeaway());
 }
 
@@ -89,6 +113,23 @@ async fn only_a_forced_move_damages_the_volume() {
 }
 
 #[wasm_bindgen_test]
+async fn a_detach_waits_until_a_cut_off_node_confirms_the_unmount() {
+    let figure = MountedFigure::new("moving").await;
+    figure.click_action("cut-off").await;
+    figure.click_action("unmount-all").await;
+    assert_eq!(figure.outcome(), "unmount-unconfirmed");
+    figure.click_action("detach").await;
+    assert_eq!(figure.text(".left .refusal"), "unconfirmed");
+    assert_eq!(pods(&figure, ".cut-off[data-attached=true]"), ["web-1"]);
+    figure.click_action("cut-off").await;
+    figure.click_action("detach").await;
+    assert_eq!(
+        figure.count("[data-pod], [data-attached=true], .refusal"),
+        0
+    );
+}
+
+#[wasm_bindgen_test]
 async fn only_wait_for_first_consumer_provisions_where_the_pod_is() {
     let figure = MountedFigure::new("zones").await;
     let clusters_with =
@@ -100,4 +141,8 @@ async fn only_wait_for_first_consumer_provisions_where_the_pod_is() {
     assert_eq!(clusters_with(".pods .waiting"), ["Immediate"]);
     assert_eq!(clusters_with(".volume.right"), ["WaitForFirstConsumer"]);
     assert_eq!(clusters_with(".node [data-pod]"), ["WaitForFirstConsumer"]);
+    assert_eq!(
+        clusters_with(".milestones .scheduled + .provisioning"),
+        ["WaitForFirstConsumer"]
+    );
 }

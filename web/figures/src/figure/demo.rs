@@ -132,6 +132,14 @@ impl<S: State> Demo<S> {
         }
     }
 
+    /// Returns the same figure in the words of the book chapter, if it has such a wording.
+    pub(super) fn in_chapter_words(&self) -> Option<Demo<S>> {
+        Some(Demo {
+            state: self.state.in_chapter_words()?,
+            ..self.clone()
+        })
+    }
+
     /// Returns the number of steps that can be undone.
     pub(crate) fn steps(&self) -> usize {
         self.past.len()

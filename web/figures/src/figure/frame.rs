@@ -104,9 +104,11 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
     let on_event = props.host.on_event.clone();
     use_change(event, move |event| on_event.emit(event.clone()));
 
+    let reworded = (!full).then(|| demo.in_chapter_words()).flatten();
+    let worded = reworded.as_ref().unwrap_or(&demo);
     // Playback renders on every frame, but these values change only with `demo.run` or the
-    // language, so they are memoized.
-    let derived = use_memo((demo.run, lang), |_| {
+    // wording, so they are memoized.
+    let derived = use_memo((demo.run, lang, full), |_| {
         let code = match demo.clock {
             Some(_) => demo.state.permalink().into(),
             None => demo.code.clone(),
@@ -115,7 +117,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         (
             code,
             demo.link(),
-            demo.hint(lang).map(|hint| (hint.action, hint.text)),
+            worded.hint(lang).map(|hint| (hint.action, hint.text)),
             Rc::<[Cue]>::from(cues),
             elapsed,
         )
@@ -143,7 +145,7 @@ fn Frame<S: State>(props: &FrameProps<S>) -> Html {
         Some(Action::Playback(playback)) => Some(playback),
         _ => None,
     };
-    let view = demo.state.view(&Context {
+    let view = worded.state.view(&Context {
         lang,
         next: match next {
             Some(Action::Click(click)) => Some(click),

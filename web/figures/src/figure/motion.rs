@@ -111,6 +111,11 @@ impl Cue {
         }
     }
 
+    /// Makes the cue take this many milliseconds.
+    pub(crate) fn lasting(self, duration: u32) -> Cue {
+        Cue { duration, ..self }
+    }
+
     /// Returns the time at which this cue changes the picture, or `None` if it only moves a token.
     pub(crate) fn change(&self) -> Option<u32> {
         matches!(self.effect, Effect::Change { .. }).then_some(self.start)

@@ -68,6 +68,11 @@ pub(crate) trait State: Clone + 'static {
         false
     }
 
+    /// Returns this state in the words of the book chapter, if the figure has such a wording.
+    fn in_chapter_words(&self) -> Option<Self> {
+        None
+    }
+
     /// Returns the permalink code.
     fn permalink(&self) -> String;
 

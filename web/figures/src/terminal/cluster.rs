@@ -9,14 +9,14 @@ use tsunagu_lessons::node_failure::unreachable;
 use tsunagu_lessons::outage::request_path;
 use tsunagu_lessons::outage::shop::Part;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::volumes::{self, Scene, Session, to_cluster};
+use tsunagu_lessons::volumes::{self, Call, Scene, Service, Session, to_cluster};
 use tsunagu_lessons::{node_failure, outage, pv_binding, reclaim, rollout};
+use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::Failure;
 use tsunagu_model::cluster::observed::{ClaimPhase, ClusterSnapshot, Volume};
 use tsunagu_model::cluster::{Command, Event, Timings, World};
 use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, TimingCase};
-use tsunagu_model::{Model, Step};
 use tsunagu_printer::Resource::{Attachments, Claims, Nodes, Pods, Volumes};
 use tsunagu_printer::{Printer, Resource, manifest};
 
@@ -31,22 +31,31 @@ pub fn chapter(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
     };
     let (manifests, resources): (&[Manifest], &[Resource]) = match scene {
         Scene::Provision => (&[claim, class], &[Claims, Volumes]),
-        Scene::AttachMount | Scene::Sharing | Scene::Moving => {
-            (&[claim, pod], &[Attachments, Pods])
-        }
+        Scene::AttachMount | Scene::Sharing => (&[claim, pod], &[Attachments, Pods]),
+        Scene::Moving => (&[claim, pod], &[Nodes, Attachments, Pods]),
         Scene::Zones => (&[class], &[Claims, Pods]),
         Scene::Full => (&[class, claim, pod], &[Claims, Attachments, Pods]),
     };
     let observe = |cluster: &volumes::Cluster| {
         let (world, history) = to_cluster::convert(cluster);
-        let is_unconfirmed = !cluster.unconfirmed().is_empty();
-        let waiting = to_cluster::implied_pod(cluster).map(|_| Caveat::WaitingPod);
-        Terminal {
+        let caveat = if !cluster.unconfirmed().is_empty() {
+            Some(Caveat::ForceDetached)
+        } else if cluster.is_cut_off() {
+            Some(Caveat::CutOff)
+        } else {
+            to_cluster::implied_pod(cluster).map(|_| Caveat::WaitingPod)
+        };
+        let mut terminal = Terminal {
             behind: csi_calls(cluster),
             orders: crate::volumes::orders(cluster),
-            caveat: is_unconfirmed.then_some(Caveat::ForceDetached).or(waiting),
+            caveat,
             ..terminal(&world, &history, manifests, resources)
+        };
+        // Kubernetes passes a class's parameters to the driver unread, so the simulator has none.
+        if let (Scene::Provision, Some(class)) = (scene, terminal.manifests.last_mut()) {
+            let _ = writeln!(class, "parameters:\n  type: {}", cluster.class().kind());
         }
+        terminal
     };
     let session = Session::parse_permalink(scene, body)?;
     if let [cluster] = session.clusters() {
@@ -69,47 +78,17 @@ pub fn chapter(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
     }))
 }
 
-/// Returns the calls to the CSI driver that the last action made. A rejected step makes none.
-///
-/// Source: the CSI specification, "Volume Lifecycle".
+/// Returns the calls to the CSI driver that the last action made, each with its service.
 fn csi_calls(cluster: &volumes::Cluster) -> Vec<String> {
-    use tsunagu_model::volume::{AccessMode, Event};
     let world = cluster.history.now();
-    let name = |node| world.node(node).map_or("", |node| node.name.as_str());
-    let controller = |call: &str| format!("{call:<26}# Controller service");
-    let on_node = |call: &str, node| format!("{call:<26}# Node service on {}", name(node));
-    let events = Vec::from_iter(cluster.last_steps().iter().flat_map(Step::events));
-    let mut calls = Vec::new();
-    for (index, event) in events.iter().enumerate() {
-        match **event {
-            Event::Provisioned { .. } => calls.push(controller("CreateVolume")),
-            Event::VolumeDeleted { .. } => calls.push(controller("DeleteVolume")),
-            // An NFS driver has no attach step.
-            Event::Attached { .. } | Event::Detached { .. } | Event::ForceDetached { .. }
-                if cluster.settings.mode == AccessMode::ReadWriteMany => {}
-            Event::Attached { .. } => calls.push(controller("ControllerPublishVolume")),
-            Event::Detached { .. } | Event::ForceDetached { .. } => {
-                calls.push(controller("ControllerUnpublishVolume"))
-            }
-            // A volume is staged once per node, and published once per pod.
-            Event::Mounted {
-                node, other_pods, ..
-            } => {
-                calls.extend((other_pods == 0).then(|| on_node("NodeStageVolume", node)));
-                calls.push(on_node("NodePublishVolume", node));
-            }
-            // An action unmounts all pods of a node at once.
-            Event::Unmounted { node, .. } => {
-                calls.push(on_node("NodeUnpublishVolume", node));
-                if !matches!(events.get(index + 1), Some(Event::Unmounted { node: next, .. }) if *next == node)
-                {
-                    calls.push(on_node("NodeUnstageVolume", node));
-                }
-            }
-            _ => {}
+    let line = |Call { service, name }| match service {
+        Service::Controller => format!("{name:<26}# Controller service"),
+        Service::Node(node) => {
+            let node = world.node(node).map_or("", |node| node.name.as_str());
+            format!("{name:<26}# Node service on {node}")
         }
-    }
-    calls
+    };
+    cluster.calls().into_iter().map(line).collect()
 }
 
 /// Returns the terminal for a figure of the bundle [`OUTAGE`](crate::OUTAGE), given its slug and a

@@ -8,7 +8,9 @@ use super::Click;
 use crate::figure::Hint;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::volumes::text::{self as messages, Discovery, StepHint};
-use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, Setting, UserAction};
+use tsunagu_lessons::volumes::{
+    Class, Cluster, Contact, NODE_A, NODE_B, Scene, Session, Setting, UserAction,
+};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::{AccessMode, Event, Rule, VolumeBindingMode};
 
@@ -16,10 +18,23 @@ use tsunagu_model::volume::{AccessMode, Event, Rule, VolumeBindingMode};
 /// all of them are about ReadWriteOnce.
 pub(super) const fn of(scene: Scene) -> &'static [Discovery] {
     match scene {
-        Scene::Provision => &[Discovery::Provisioned, Discovery::Deleted],
-        Scene::AttachMount => &[Discovery::Attached, Discovery::Mounted],
+        Scene::Provision => &[
+            Discovery::Provisioned,
+            Discovery::Deleted,
+            Discovery::OtherKind,
+        ],
+        Scene::AttachMount => &[
+            Discovery::Attached,
+            Discovery::Mounted,
+            Discovery::SecondNode,
+        ],
         Scene::Sharing => &[Discovery::SecondPod, Discovery::SecondNode],
-        Scene::Moving => &[Discovery::Moved, Discovery::TwoWriters],
+        Scene::Moving => &[
+            Discovery::Moved,
+            Discovery::Unanswered,
+            Discovery::DetachWaits,
+            Discovery::TwoWriters,
+        ],
         Scene::Zones => &[Discovery::FullZone],
         Scene::Full => &[
             Discovery::Attached,
@@ -61,12 +76,17 @@ fn shows(cluster: &Cluster, discovery: Discovery) -> bool {
     match discovery {
         Discovery::Provisioned => true,
         Discovery::Deleted => false,
+        Discovery::OtherKind => cluster.has_changed_class(),
         Discovery::Attached => !volume.attachments.is_empty(),
         Discovery::Mounted => volume.mount_count() > 0,
         Discovery::SecondPod => volume.mount_count() > 1 && !cluster.has_two_writers(),
         Discovery::SecondNode => rule == Some(Rule::AttachedElsewhere),
         Discovery::StillMounted => rule == Some(Rule::StillMounted),
         Discovery::Moved => cluster.has_moved_safely(),
+        Discovery::Unanswered => cluster.contact == Contact::StopUnanswered,
+        Discovery::DetachWaits => {
+            rule == Some(Rule::StillMounted) && cluster.is_mounted_out_of_reach()
+        }
         Discovery::Forced => !cluster.unconfirmed().is_empty(),
         Discovery::TwoWriters => cluster.has_two_writers(),
         Discovery::FullZone | Discovery::WrongZone => rule == Some(Rule::ZoneMismatch),
@@ -95,7 +115,7 @@ pub(super) fn hint(session: &Session, discovery: Discovery, lang: Lang) -> Optio
         Some(NODE_B) => "node-b",
         _ => "node-a",
     };
-    let control = messages::button(cluster.scene, action, lang);
+    let control = messages::button(cluster, action, lang);
     let hint = suggest(session, discovery, action, lang);
     Some(hint.with(&[("control", control), ("node", node)]))
 }
@@ -110,7 +130,10 @@ fn suggest(session: &Session, discovery: Discovery, action: UserAction, lang: La
         UserAction::ForceDetach => return Hint::click(click, Discovery::Forced, lang),
         UserAction::Detach if discovery == Discovery::Moved => StepHint::Detach,
         _ if shows(after.cluster(), discovery) => return Hint::click(click, discovery, lang),
-        UserAction::CreateClaim | UserAction::DeleteClaim => StepHint::CreateClaim,
+        UserAction::CreateClaim => StepHint::CreateClaim,
+        UserAction::DeleteClaim => StepHint::DeleteClaim,
+        UserAction::UseClass(_) => StepHint::UseClass,
+        UserAction::ToggleCutOff => StepHint::CutOff,
         UserAction::Attach(_) if forced_from(session.cluster()).is_some() => {
             StepHint::AttachAfterForce
         }
@@ -133,9 +156,7 @@ pub(super) fn restart_hint(cluster: &Cluster, discovery: Discovery, lang: Lang) 
         Discovery::WrongZone => offer(Setting::Binding(VolumeBindingMode::Immediate)),
         _ if cluster.settings.zones => offer(Setting::Zones(false)),
         Discovery::Moved => Hint::reset_to_try(StepHint::ResetToMove, lang),
-        Discovery::TwoWriters if cluster.scene == Scene::Moving => {
-            Hint::reset_to_try(StepHint::ResetToForce, lang)
-        }
+        _ if cluster.scene == Scene::Moving => Hint::reset_to_try(StepHint::ResetToCutOff, lang),
         _ => Hint::reset(lang),
     }
 }
@@ -154,7 +175,16 @@ fn is_reachable(cluster: &Cluster, discovery: Discovery) -> bool {
         _ if settings.zones && !(is_about_pods && is_attached) => false,
         // This scene cannot start another pod on node-a.
         Discovery::TwoWriters if cluster.scene == Scene::Moving => cluster.may_be_used_on(NODE_A),
-        Discovery::Moved => cluster.unconfirmed().is_empty(),
+        Discovery::Unanswered | Discovery::DetachWaits => cluster.is_used_on(NODE_A),
+        Discovery::Moved => {
+            cluster.unconfirmed().is_empty()
+                && !cluster.is_damaged()
+                && !cluster.is_mounted_out_of_reach()
+        }
+        // The only pod of this scene is on node-a, and there is no detach.
+        Discovery::Mounted if cluster.scene == Scene::AttachMount => {
+            !cluster.is_attached_to(NODE_B)
+        }
         // In this scene, one click starts a pod again.
         _ if cluster.scene == Scene::Sharing => true,
         _ if is_tearing_down(cluster) => false,
@@ -198,10 +228,17 @@ fn missing_setting(cluster: &Cluster, discovery: Discovery) -> Option<Setting> {
     needed.iter().copied().find(is_missing)
 }
 
+/// Returns the other StorageClass, if the chosen one is the only one that has had a volume.
+fn untried_class(cluster: &Cluster) -> Option<Class> {
+    let untried = Class::ALL.into_iter().find(|&it| !cluster.has_used(it));
+    untried.filter(|_| cluster.has_used(cluster.next_class))
+}
+
 /// Returns the button that leads toward a discovery, once the settings are right.
 fn next_action(cluster: &Cluster, discovery: Discovery) -> UserAction {
     use UserAction::{
-        Attach, CreateClaim, DeleteClaim, Detach, ForceDetach, Mount, StartPod, UnmountAll,
+        Attach, CreateClaim, DeleteClaim, Detach, ForceDetach, Mount, StartPod, ToggleCutOff,
+        UnmountAll, UseClass,
     };
     let start_on = |node| match cluster.scene {
         Scene::Sharing | Scene::Moving | Scene::Zones => StartPod(node),
@@ -222,7 +259,19 @@ fn next_action(cluster: &Cluster, discovery: Discovery) -> UserAction {
         {
             CreateClaim
         }
-        Discovery::Deleted => DeleteClaim,
+        Discovery::OtherKind if cluster.volume().is_none() => {
+            untried_class(cluster).map_or(CreateClaim, UseClass)
+        }
+        Discovery::Deleted | Discovery::OtherKind => DeleteClaim,
+        Discovery::Unanswered | Discovery::DetachWaits | Discovery::TwoWriters
+            if cluster.scene == Scene::Moving
+                && cluster.is_used_on(NODE_A)
+                && !cluster.is_cut_off() =>
+        {
+            ToggleCutOff
+        }
+        Discovery::Unanswered => UnmountAll,
+        Discovery::DetachWaits => Detach,
         Discovery::SecondNode if cluster.is_attached_to(home) => start_on(other),
         Discovery::StillMounted if is_used => Detach,
         Discovery::Moved if is_used => UnmountAll,

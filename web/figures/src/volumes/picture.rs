@@ -1,7 +1,8 @@
 //! The diagram of the three stages: the provisioned volume, the nodes that it is attached to, and
 //! the pods that mount it.
 
-use super::Click;
+use super::controls::{buttons, class_choice};
+use super::{Click, services};
 use crate::description::Description;
 use crate::figure::{Context, NewPod};
 use crate::storage::{Column, Line, Orders, writer_of};
@@ -10,8 +11,7 @@ use tsunagu_lessons::volumes::text::{self as messages, Label};
 use tsunagu_lessons::volumes::{Cluster, NODE_A, NODE_B, Scene, Session, UserAction, latest_claim};
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::volume::AccessMode;
-use tsunagu_ui::components::{Button, FileDisk, PodPicture, PodState, Pods, Writer};
-use tsunagu_ui::with_word_breaks;
+use tsunagu_ui::components::{FileDisk, Icon, PodPicture, PodState, Pods, Shape, Writer};
 use yew::prelude::*;
 
 /// The state to draw, with the controls of its scene.
@@ -20,11 +20,10 @@ pub(super) struct Picture<'a> {
     pub(super) context: &'a Context<Click>,
 }
 
-/// Returns the position of a node in a scene.
-pub(super) fn column_of(scene: Scene, node: NodeId) -> Column {
-    match (scene, node) {
-        (Scene::AttachMount, _) => Column::Center,
-        (_, NODE_A) => Column::Left,
+/// Returns the position of a node.
+pub(super) const fn column(node: NodeId) -> Column {
+    match node {
+        NODE_A => Column::Left,
         _ => Column::Right,
     }
 }
@@ -38,7 +37,10 @@ impl Picture<'_> {
                 if self.session.scene() == Scene::Zones {
                     <p class="both">{ Label::BothClusters.text(self.context.lang) }</p>
                 }
-                <div class="actions">{ for self.buttons(None) }</div>
+                if self.session.scene() == Scene::Provision {
+                    { class_choice(self.session.cluster(), self.context) }
+                }
+                <div class="actions">{ for buttons(self.session.cluster(), None, self.context) }</div>
             </>
         }
     }
@@ -46,23 +48,26 @@ impl Picture<'_> {
     fn cluster(&self, cluster: &Cluster) -> Html {
         let (scene, lang) = (self.session.scene(), self.context.lang);
         let world = cluster.history.now();
-        let nodes: &[NodeId] = match scene {
-            Scene::Provision => &[],
-            Scene::AttachMount => &[NODE_A],
-            _ => &[NODE_A, NODE_B],
-        };
+        let nodes = [NODE_A, NODE_B];
         let volume = cluster.volume();
         let zone_of = |node| world.node(node)?.zone.as_ref();
         let volume_zone = volume.and_then(|volume| volume.zone.as_ref());
+        // The storage is beside the Controller service, which is on the left.
+        let without_zone = if scene.has_services() {
+            Column::Right
+        } else {
+            Column::Center
+        };
         let volume_column = nodes
             .iter()
             .find(|&&node| volume_zone.is_some() && zone_of(node) == volume_zone)
-            .map_or(Column::Center, |&node| column_of(scene, node));
+            .map_or(without_zone, |&node| column(node));
         let zones = nodes.iter().filter_map(|&node| {
-            let class = classes!("zone", column_of(scene, node).class());
+            let class = classes!("zone", column(node).class());
             Some(html! { <div {class} aria-hidden="true">{ zone_of(node)?.to_string() }</div> })
         });
         let binding = cluster.settings.binding.as_str();
+        let kind = (scene == Scene::Provision).then(|| cluster.class().kind());
         html! {
             <div class="stages" data-binding={binding}>
                 if scene == Scene::Full {
@@ -70,11 +75,15 @@ impl Picture<'_> {
                 }
                 { self.claim(cluster) }
                 <>{ for zones }</>
-                <div class={classes!("volume", volume_column.class())}>
+                if scene.has_services() {
+                    { services::central(cluster, lang) }
+                }
+                <div class={classes!("volume", volume_column.class())} data-kind={kind.filter(|_| volume.is_some())}>
                     <FileDisk
                         {lang}
                         volume={volume.map(|volume| volume.name.to_string())}
-                        absent={messages::no_volume(scene, lang)}
+                        absent={messages::label(Label::NoVolume, cluster, lang)}
+                        blank={kind}
                         file={orders(cluster).file(lang)}
                     />
                     { volume_zone.map(|zone| Description::Location.render(zone.as_str(), lang)) }
@@ -85,8 +94,13 @@ impl Picture<'_> {
                     // These pods wait for the scheduler, so they have no node.
                     <Pods {lang} pods={Vec::from_iter(waiting_pods(cluster, NODE_B))} attached=false />
                 }
-                <>{ for nodes.iter().filter_map(|&node| self.line(cluster, node, volume_column)) }</>
+                if scene != Scene::Provision {
+                    { for nodes.iter().filter_map(|&node| self.line(cluster, node, volume_column)) }
+                }
                 <>{ for nodes.iter().filter_map(|&node| self.node(cluster, node)) }</>
+                if scene == Scene::Zones {
+                    { milestones(cluster, lang) }
+                }
             </div>
         }
     }
@@ -96,6 +110,7 @@ impl Picture<'_> {
         let (world, lang) = (cluster.history.now(), self.context.lang);
         let id = latest_claim(world);
         let scene = self.session.scene();
+        let name = messages::label(Label::Claim, cluster, lang);
         let spec = world
             .claim(id)
             .filter(|claim| claim.phase.exists())
@@ -107,15 +122,18 @@ impl Picture<'_> {
                 }
                 if let Some(spec) = spec {
                     <span data-term="pvc">
-                        { messages::claim(scene, lang) }
-                        if scene == Scene::Provision {
-                            { format!(" · {} GiB", spec.size_gib) }
-                        } else if matches!(scene, Scene::Sharing | Scene::Moving) {
-                            { format!(" · {}", spec.mode.as_str()) }
-                        }
+                        {match scene {
+                            Scene::Provision => format!("{name} · {} GiB", spec.size_gib),
+                            Scene::Zones | Scene::Full => name.into(),
+                            // The lesson has these figures before it needs the term PVC.
+                            _ => spec.mode.as_str().into(),
+                        }}
                     </span>
+                    if scene == Scene::Provision {
+                        { format!(" {}: {}", messages::label(Label::Class, cluster, lang), spec.class) }
+                    }
                 } else {
-                    <span class="absent" data-term="pvc">{ Label::NoClaim.text(lang) }</span>
+                    <span class="absent" data-term="pvc">{ messages::label(Label::NoClaim, cluster, lang) }</span>
                 }
                 if scene == Scene::Full {
                     { " → " }<span data-role="badge">{ messages::badge(cluster, lang) }</span>
@@ -132,6 +150,7 @@ impl Picture<'_> {
             .and_then(|_| cluster.attach_rejection(node));
         let refusal = (cluster.rejection().into_iter().chain(&attach_rejection))
             .filter_map(|rejection| messages::refusal(cluster, rejection, self.context.lang))
+            .chain(messages::unanswered(cluster, self.context.lang))
             .find(|refusal| refusal.node == node && cluster.scene != Scene::Zones);
         let state = if cluster.is_attached_to(node) {
             Some("attached")
@@ -142,7 +161,7 @@ impl Picture<'_> {
         };
         let line = Line {
             from,
-            to: column_of(cluster.scene, node),
+            to: column(node),
             state,
             refusal: refusal.map(|it| it.text),
         };
@@ -154,7 +173,7 @@ impl Picture<'_> {
         let node = cluster.history.now().node(id)?;
         let attached = cluster.is_attached_to(id);
         // The Attach button acts on the node, so it goes above the pods. The others go below them.
-        let mut buttons = self.buttons(Some(id));
+        let mut buttons = buttons(cluster, Some(id), self.context);
         let attach = scene
             .controls()
             .contains(&UserAction::Attach(id))
@@ -162,10 +181,11 @@ impl Picture<'_> {
         let accepts_pods = scene.controls().contains(&UserAction::StartPod(id));
         let pods = pods(cluster, id);
         let visible = visible_pods(scene, pods.len());
+        let is_cut_off = id == NODE_A && cluster.is_cut_off();
         Some(html! {
             <section
                 key={node.name.as_str()}
-                class={classes!("node", column_of(scene, id).class())}
+                class={classes!("node", column(id).class(), is_cut_off.then_some("cut-off"))}
                 role="group"
                 aria-label={node.name.to_string()}
                 data-term="node"
@@ -179,28 +199,19 @@ impl Picture<'_> {
                     { node.zone.as_ref().map(|zone| Description::Location.render(zone.as_str(), lang)) }
                     if (scene, id) == (Scene::Zones, NODE_A) {
                         <em>{ Label::Full.text(lang) }</em>
+                    } else if is_cut_off {
+                        <em>{ Label::NoResponse.text(lang) }</em>
                     }
                 </header>
                 { attach.flatten() }
-                <Pods {lang} {pods} {attached} {visible} />
+                if scene.has_services() {
+                    { services::on_node(cluster, id, lang) }
+                }
+                if scene != Scene::Provision {
+                    <Pods {lang} {pods} {attached} {visible} />
+                }
                 <div class="actions">{ for buttons }</div>
             </section>
-        })
-    }
-
-    /// Renders the scene's buttons that belong on `node` or, for `None`, below the diagram.
-    fn buttons(&self, node: Option<NodeId>) -> impl Iterator<Item = Html> {
-        let scene = self.session.scene();
-        let is_here = move |action: &&UserAction| scene.button_node(**action) == node;
-        scene.controls().iter().filter(is_here).map(move |&action| {
-            html! {
-                <ActionButton
-                    {action}
-                    suggested={self.context.next == Some(Click::Do(action))}
-                    onclick={&self.context.on_click}
-                    label={messages::button(scene, action, self.context.lang)}
-                />
-            }
         })
     }
 }
@@ -234,40 +245,24 @@ fn StageLabels(&StageLabelsProps { lang }: &StageLabelsProps) -> Html {
     }
 }
 
-#[derive(PartialEq, Properties)]
-struct ActionButtonProps {
-    action: UserAction,
-    label: &'static str,
-    suggested: bool,
-    onclick: Callback<Click>,
-}
-
-/// The button for an action. It takes a [`UserAction`] instead of a new closure on each render, so
-/// that Yew can compare its props and skip unnecessary renders.
-#[component]
-fn ActionButton(props: &ActionButtonProps) -> Html {
-    let click = Click::Do(props.action);
-    let action = match props.action {
-        UserAction::Attach(_) => "attach",
-        UserAction::Mount(_) => "mount",
-        UserAction::UnmountAll => "unmount-all",
-        UserAction::Detach => "detach",
-        UserAction::ForceDetach => "force-detach",
-        UserAction::DeleteClaim => "delete-claim",
-        UserAction::CreateClaim => "create-claim",
-        UserAction::StartPod(_) => "start-pod",
-        UserAction::StopPods(_) => "stop-pods",
+/// Renders the order in which a cluster has provisioned its disk and scheduled its pod.
+fn milestones(cluster: &Cluster, lang: Lang) -> Html {
+    let milestone = |&label: &Label| {
+        let (class, shape) = match label {
+            Label::Provisioned => ("provisioning", None),
+            Label::WaitsForDisk => ("provisioning", Some(Shape::Clock)),
+            Label::Unschedulable => ("unschedulable", Some(Shape::Cross)),
+            Label::Started => ("started", Some(Shape::Check)),
+            _ => ("scheduled", None),
+        };
+        html! {
+            <li {class}>
+                { shape.map(|shape| html! { <Icon {shape} /> }) }
+                { messages::label(label, cluster, lang) }
+            </li>
+        }
     };
-    html! {
-        <Button
-            {action}
-            suggested={props.suggested}
-            onclick={props.onclick.reform(move |()| click)}
-            aria_label={props.label}
-        >
-            { with_word_breaks(props.label) }
-        </Button>
-    }
+    html! { <ol class="milestones">{ for messages::milestones(cluster).iter().map(milestone) }</ol> }
 }
 
 /// Returns the pods on a node: those that mount the volume, those whose termination is unconfirmed,
@@ -308,8 +303,8 @@ fn pod(name: &Name, state: PodState) -> PodPicture {
 }
 
 /// Returns the file that is drawn on the volume. Each pod writes one line when it mounts the
-/// volume. A pod that may still be running after a force detach keeps writing, and can garble that
-/// line.
+/// volume, and more while its node is cut off. A pod that may still be running after a force detach
+/// keeps writing, and can garble another pod's line.
 ///
 /// With ReadOnlyMany, the file has only one line, from a backup. That mode would not stop a pod
 /// from writing, but the pods use it as intended and only read.
@@ -319,7 +314,7 @@ pub(crate) fn orders(cluster: &Cluster) -> Orders {
         orders.write(Writer(2), "backup");
         return orders;
     }
-    for (pod, rival) in &cluster.mounts {
+    for (pod, rival) in &cluster.writes {
         match rival {
             Some(rival) => {
                 orders.collide([rival, pod].map(|it| (writer_of(it.as_str()), it.as_str())))

@@ -10,7 +10,7 @@ use std::hash::Hash;
 use std::rc::Rc;
 use tsunagu_lessons::truth::Check;
 use tsunagu_lessons::volumes::text::{StepHint, truth};
-use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
+use tsunagu_lessons::volumes::{Class, NODE_A, NODE_B, Settings};
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 use tsunagu_tests::text::assert_statement;
 
@@ -50,12 +50,22 @@ fn situation(state: &Session) -> impl Hash + Eq + use<> {
         )
     });
     let zone = volume.map(|volume| volume.zone.clone());
-    (cluster.settings, zone, nodes, cluster.is_damaged())
+    let classes = Class::ALL.map(|class| cluster.has_used(class));
+    let choices = (
+        cluster.class(),
+        cluster.next_class,
+        classes,
+        cluster.contact,
+    );
+    (cluster.settings, zone, nodes, cluster.is_damaged(), choices)
 }
 
 impl Explorable for Session {
     fn clicks(&self, _: Option<&Clock>) -> Vec<Click> {
-        controls(self.scene())
+        let chosen = Click::Do(UserAction::UseClass(self.cluster().next_class));
+        let mut clicks = controls(self.scene());
+        clicks.retain(|&click| click != chosen);
+        clicks
     }
 
     fn situation(&self) -> impl Hash {
@@ -118,10 +128,10 @@ fn had_two_writing_nodes(session: &Session) -> bool {
 }
 
 #[test]
-fn a_small_figure_has_at_most_four_controls() {
+fn a_small_figure_has_at_most_five_controls() {
     for scene in Scene::ALL {
         assert!(
-            scene == Scene::Full || scene.controls().len() <= 4,
+            scene == Scene::Full || scene.controls().len() <= 5,
             "{scene:?}"
         );
     }
@@ -210,7 +220,12 @@ fn a_reader_who_follows_the_chapter_gets_the_takeaway() {
 #[test]
 fn every_verdict_has_a_result_and_a_reason_of_one_sentence_each() {
     for state in Scene::ALL.into_iter().flat_map(states) {
-        for (lang, period) in [(Lang::Ja, '。'), (Lang::En, '.')] {
+        let reworded = state.clone().in_chapter_words();
+        for (state, lang, period) in [
+            (&state, Lang::Ja, '。'),
+            (&reworded, Lang::Ja, '。'),
+            (&state, Lang::En, '.'),
+        ] {
             let verdicts = state
                 .clusters()
                 .iter()
@@ -304,21 +319,42 @@ fn a_safe_move_is_reported_once_however_many_pods_have_waited() {
     }
 }
 
+/// Returns all Japanese text of a state: its picture, its verdict, its takeaway and its hints.
+fn japanese(state: &Session) -> String {
+    let view = view(state, Lang::Ja);
+    let hints = state.discoveries().into_iter().map(|goal| {
+        let hint = state.hint(goal, Lang::Ja);
+        hint.unwrap_or_else(|| state.restart_hint(goal, Lang::Ja))
+            .text
+    });
+    render(view.body) + &verdict_text(&view.verdicts) + view.takeaway + &String::from_iter(hints)
+}
+
 #[test]
-fn the_chapters_demo_speaks_in_the_words_on_its_buttons() {
-    for state in states(Scene::Full) {
-        let view = view(&state, Lang::Ja);
-        let shown = render(view.body) + &verdict_text(&view.verdicts);
-        for term in [
-            "アタッチ",
-            "デタッチ",
-            "マウント",
-            "プロビジョニング",
-            "ゾーン",
-        ] {
-            assert!(!shown.contains(term), "{term}: {}", state.permalink());
+fn each_figure_speaks_either_in_the_chapters_words_or_in_the_standard_terms() {
+    let standard =
+        "アタッチ デタッチ マウント プロビジョ バインド ゾーン StorageClass サービス デフォルト PV";
+    let chapter = "繋 見せ 区画 実体";
+    let assert_lacks = |terms: &str, state: &Session| {
+        // The picture gives each standard term once.
+        let text = japanese(state)
+            .replace("要求 (PVC)", "")
+            .replace("実体 (PV)", "");
+        for term in terms.split(' ') {
+            assert!(!text.contains(term), "{term} in {text}");
         }
-        assert_eq!(shown.matches("PVC").count(), 1, "{}", state.permalink());
+    };
+    for state in Scene::ALL.into_iter().flat_map(states) {
+        if state.scene() == Scene::Full {
+            assert_lacks(standard, &state);
+        } else {
+            assert_lacks(chapter, &state);
+            assert_lacks(standard, &state.in_chapter_words());
+        }
+    }
+    for title in Title::ALL.iter().map(|title| title.text(Lang::Ja)) {
+        let mut terms = standard.split(' ').chain(chapter.split(' '));
+        assert!(!terms.any(|term| title.contains(term)), "{title}");
     }
 }
 

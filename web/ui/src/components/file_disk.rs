@@ -88,6 +88,9 @@ pub struct FileDiskProps {
     /// The label of the dashed outline that is drawn if there is no volume.
     #[prop_or_default]
     pub absent: AttrValue,
+    /// What is written on a disk without a file, instead of "empty".
+    #[prop_or_default]
+    pub blank: Option<&'static str>,
     /// The file. Only its last lines are shown, but the latest garbled line always stays visible.
     pub file: File,
     /// Whether to draw a larger disk, which shows two more lines than [`File::VISIBLE_LINES`].
@@ -106,6 +109,7 @@ pub fn FileDisk(props: &FileDiskProps) -> Html {
         lang,
         volume,
         absent,
+        blank,
         file,
         large,
         deleted,
@@ -146,7 +150,7 @@ pub fn FileDisk(props: &FileDiskProps) -> Html {
             <b>{ label }</b>
             <div class="file">
                 if volume.is_some() && shown.is_empty() {
-                    <em>{ Label::Blank.text(*lang) }</em>
+                    <em>{ blank.unwrap_or(Label::Blank.text(*lang)) }</em>
                 } else if volume.is_some() || *deleted {
                     <small>{ &file.name }</small>
                     <ol>{ for shown.into_iter().map(line) }</ol>

@@ -1,5 +1,6 @@
 //! The hints of the `volumes` lesson, each of which suggests the next click. The hints of
-//! [the chapter's demo](crate::volumes::Scene::Full) use the book chapter's Japanese words.
+//! [the chapter's demo](crate::volumes::Scene::Full) use the book chapter's Japanese words. The
+//! others have no term that the chapter says in other words, besides the label of their control.
 
 use tsunagu_i18n::texts;
 
@@ -15,6 +16,9 @@ texts! {
         Deleted:
             "「{control}」で要求を取り下げたら、ディスクは残るだろうか。",
             "Will the disk outlive its request? Try “{control}”.";
+        OtherKind:
+            "同じ要求で「{control}」を押すと、今度は何ができるだろう。",
+            "What does the same request get from this class? Try “{control}”.";
         Attached:
             "まずは、{node} の「{control}」から始めよう。",
             "“{control}” on {node} is the first step.";
@@ -33,6 +37,12 @@ texts! {
         StillMounted:
             "Pod が使っている最中に、「{control}」を押してみよう。",
             "Try “{control}” while it is still in use.";
+        Unanswered:
+            "この状態で「{control}」を押すと、Pod は止まるだろうか。",
+            "Will the pod stop now? Try “{control}”.";
+        DetachWaits:
+            "では、「{control}」は通るだろうか。",
+            "Will “{control}” go through?";
         Forced:
             "ノードが応答しないときの最後の手段が、「{control}」だ。",
             "If a node stops responding, the last resort is “{control}”.";
@@ -60,6 +70,15 @@ texts! {
         CreateClaim:
             "まず「{control}」で、ディスクを要求する。",
             "Ask for a disk first, with “{control}”.";
+        UseClass:
+            "次は、「{control}」に切り替えてみよう。",
+            "Next, switch to “{control}”.";
+        DeleteClaim:
+            "作り直すために、いったん「{control}」を押す。",
+            "Make room for a new PVC with “{control}”.";
+        CutOff:
+            "{node} の「{control}」をオンにして、応答を止めてみよう。",
+            "Make {node} stop responding with “{control}”.";
         Attach:
             "先に {node} の「{control}」を済ませておく。",
             "“{control}” on {node} has to come first.";
@@ -84,8 +103,8 @@ texts! {
         ResetToMove:
             "「リセット」して、今度は安全に移してみよう。",
             "“Reset”, and move it safely this time.";
-        ResetToForce:
-            "「リセット」して、今度はアンマウントを待たずに移してみよう。",
-            "“Reset”, and move it without the unmount this time.";
+        ResetToCutOff:
+            "「リセット」して、今度は node-a が応答しない場合を試そう。",
+            "“Reset”, and try it with a node that does not respond.";
     }
 }

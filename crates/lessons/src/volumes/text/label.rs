@@ -1,8 +1,7 @@
 //! Short labels for the `volumes` lesson: buttons and headings.
 
 use super::chapter::wording;
-use super::messages::Message;
-use crate::volumes::{Scene, Setting, UserAction};
+use crate::volumes::{Cluster, Scene, Setting, UserAction};
 use tsunagu_i18n::{Lang, texts};
 
 texts! {
@@ -24,9 +23,49 @@ texts! {
         ZonesOff: "区画なし", "One zone";
         ZonesOn: "区画あり", "Two zones";
         BothClusters: "両方のクラスターで", "In both clusters";
+
+        // On the controls.
+        Attach: "アタッチ", "Attach";
+        Mount: "マウント", "Mount";
+        UnmountAll: "すべて見えなくする", "Unmount all";
+        StopAndUnmount: "止めてアンマウント", "Stop and unmount";
+        Detach: "デタッチ", "Detach";
+        ForceDetach: "強制デタッチ", "Force detach";
+        CreateClaim: "PVC を作成", "Create the PVC";
+        DeleteClaim: "PVC を削除", "Delete the PVC";
+        StartPod: "Pod を起動", "Start a pod";
+        StopPods: "Pod を停止", "Stop all";
+        CutOff: "通信を遮断", "Cut off";
+        Class: "StorageClass", "StorageClass";
+
+        // In the picture.
+        Claim: "PVC data", "PVC data";
         NoClaim: "PVC なし", "no PVC";
+        NoVolume: "PV なし", "no PV";
         Full: "空きなし", "full";
+        NoResponse: "応答なし", "unreachable";
+        Central: "中央（全体で 1 つ）", "One per cluster";
+        Storage: "ストレージ", "Storage";
+        Provisioner: "プロビジョナー", "provisioner";
+        AttachDetachController: "attach/detach コントローラー", "attach/detach controller";
+        Kubelet: "kubelet", "kubelet";
+        ControllerService: "Controller サービス", "CSI Controller service";
+        NodeService: "Node サービス", "CSI Node service";
+        NoCall: "呼び出さない", "no call";
+
+        // What has happened in a cluster of `zones`, in order.
+        Provisioned: "ディスクを作る", "disk created";
+        Unschedulable: "Pod を置けない", "pod unschedulable";
+        Scheduled: "Pod を置く", "scheduled";
+        WaitsForDisk: "ディスクの作成を待つ", "waits for its disk";
+        Started: "起動", "starts";
     }
+}
+
+/// Returns a label in the words that a cluster's figure uses.
+#[must_use]
+pub fn label(label: Label, cluster: &Cluster, lang: Lang) -> &'static str {
+    wording(label, cluster, lang)
 }
 
 /// Returns the label of an option of a setting.
@@ -39,67 +78,69 @@ pub fn option(setting: Setting, lang: Lang) -> &'static str {
     }
 }
 
-/// Returns the label of an action's button in a scene.
+/// Returns the label of an action's control.
 #[must_use]
-pub fn button(scene: Scene, action: UserAction, lang: Lang) -> &'static str {
-    let message = match action {
-        UserAction::Attach(_) => Message::ButtonAttach,
-        UserAction::Mount(_) => Message::ButtonMount,
+pub fn button(cluster: &Cluster, action: UserAction, lang: Lang) -> &'static str {
+    let label = match action {
+        UserAction::UseClass(class) => return class.name(cluster.settings.mode),
+        UserAction::Attach(_) => Label::Attach,
+        UserAction::Mount(_) => Label::Mount,
         // The chapter's demo has no button that starts a pod, so this label does not mention
         // stopping pods.
-        UserAction::UnmountAll if scene == Scene::Full => Message::ButtonUnmountAll,
-        UserAction::UnmountAll => Message::ButtonStopAndUnmount,
-        UserAction::Detach => Message::ButtonDetach,
-        UserAction::ForceDetach => Message::ButtonForceDetach,
-        UserAction::CreateClaim => Message::ButtonCreateClaim,
-        UserAction::DeleteClaim => Message::ButtonDeleteClaim,
-        UserAction::StartPod(_) => Message::ButtonStartPod,
-        UserAction::StopPods(_) => Message::ButtonStopPods,
+        UserAction::UnmountAll if cluster.scene == Scene::Full => Label::UnmountAll,
+        UserAction::UnmountAll => Label::StopAndUnmount,
+        UserAction::Detach => Label::Detach,
+        UserAction::ForceDetach => Label::ForceDetach,
+        UserAction::CreateClaim => Label::CreateClaim,
+        UserAction::DeleteClaim => Label::DeleteClaim,
+        UserAction::StartPod(_) => Label::StartPod,
+        UserAction::StopPods(_) => Label::StopPods,
+        UserAction::ToggleCutOff => Label::CutOff,
     };
-    wording(message, scene, lang)
+    wording(label, cluster, lang)
 }
 
 texts! {
-    /// The title of each [`Scene`].
+    /// The title of each [`Scene`]. None has a term that the book chapter says in other words.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Title {
         Provision: "ディスクを要求する", "Asking for a disk";
-        AttachMount: "web-1 を起動するには？", "What does web-1 need to start?";
+        AttachMount: "web-1 に届けるのは誰？", "Who gets the disk to web-1?";
         Sharing: "2 つ目の Pod からも使える？", "Can a second pod use it?";
         Moving: "node-b へ移す", "Moving to node-b";
-        Zones: "PV はどのゾーンに作られる？", "Which zone gets the volume?";
+        Zones: "ディスクが先か、Pod が先か", "Disk first, or pod first?";
         Full: "CSI とボリューム", "CSI and volumes";
     }
 }
 
 texts! {
     /// The sentence that sums up each [`Scene`].
-    enum Takeaway {
+    pub(super) enum Takeaway {
         Provision:
-            "PVC は要求で、PV はそれに応えて作られたディスクだ。",
-            "A PVC is a request. A PV is the disk that fulfills it.";
+            "PVC はディスクを要求するだけで、何を作るかは StorageClass が決める。",
+            "A PVC only asks for a disk. Its StorageClass decides which kind.";
         AttachMount:
-            "アタッチはノードに対して、マウントは Pod に対して行う。",
-            "A volume is attached to a node, and then mounted in a pod.";
+            "アタッチは全ノードを見渡せる中央が行い、マウントは各ノードが行う。",
+            "Attaching needs a view of all nodes. Only the node itself can mount.";
         Sharing:
             "「Once」が数えるのはノードで、Pod ではない。",
             "“Once” means one node, not one pod.";
         Moving:
-            "アンマウントを待つのは、二重書き込みを防ぐためだ。",
+            "アンマウントの確認を待つのは、二重書き込みを防ぐためだ。",
             "Waiting for the unmount is what prevents two writers.";
         Zones:
-            "WaitForFirstConsumer は、Pod のいるゾーンに PV を作る。",
-            "WaitForFirstConsumer creates the volume in the pod's zone.";
+            "Pod を先に置けばゾーンはずれないが、その Pod はディスクの作成を待たされる。",
+            "Scheduling first gets the zone right, but the pod waits for its disk.";
         Full:
             "作る、ノードに繋ぐ、Pod に見せる。「Once」は、繋ぐ段の制限だ。",
             "Attach per node, mount per pod: “once” means one node.";
     }
 }
 
-/// Returns the sentence that sums up a scene.
+/// Returns the sentence that sums up a cluster's figure.
 #[must_use]
-pub fn takeaway(scene: Scene, lang: Lang) -> &'static str {
-    let takeaway = match scene {
+pub fn takeaway(cluster: &Cluster, lang: Lang) -> &'static str {
+    let takeaway = match cluster.scene {
         Scene::Provision => Takeaway::Provision,
         Scene::AttachMount => Takeaway::AttachMount,
         Scene::Sharing => Takeaway::Sharing,
@@ -107,5 +148,5 @@ pub fn takeaway(scene: Scene, lang: Lang) -> &'static str {
         Scene::Zones => Takeaway::Zones,
         Scene::Full => Takeaway::Full,
     };
-    takeaway.text(lang)
+    wording(takeaway, cluster, lang)
 }

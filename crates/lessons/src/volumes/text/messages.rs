@@ -3,7 +3,7 @@
 use tsunagu_i18n::texts;
 
 texts! {
-    /// One sentence, or a few words on a button or in the picture.
+    /// One sentence, or a few words in the picture.
     ///
     /// The Japanese text uses the standard Kubernetes terms, except in a message that only
     /// [the chapter's demo](crate::volumes::Scene::Full) shows.
@@ -12,11 +12,24 @@ texts! {
         NoClaim: "PVC はまだない。", "There is no PVC yet.";
         DiskNeedsClaim: "PVC で要求されるまで、ディスクは作られない。", "No disk is created until a PVC requests one.";
         Provisioned:
-            "PVC「data」のために、{volume} が作られた。",
-            "{volume} was provisioned for the PVC “data”.";
-        DriverCreatedIt:
-            "CSI ドライバーがディスクを作り、Kubernetes がそれを PVC にバインドした。",
-            "The CSI driver created the disk, and Kubernetes bound it to the PVC.";
+            "PVC「data」のために、{kind} の {volume} が作られた。",
+            "The {kind} {volume} was provisioned for the PVC “data”.";
+        ControllerCreatedIt:
+            "Controller サービスがストレージに作らせたので、ノードは関わっていない。",
+            "The Controller service had the storage create it, and no node took part.";
+        OtherKind:
+            "同じ 20 GiB の要求から、{kind} の {volume} ができた。",
+            "The same request for 20 GiB got an {kind}, {volume}.";
+        ClassDecides:
+            "ディスクの種類は、要求の中身ではなく StorageClass で決まるからだ。",
+            "The StorageClass decides the kind of disk, not the request.";
+        ClassChosen:
+            "次の PVC は、StorageClass「{class}」を使う。",
+            "The next PVC will name the StorageClass “{class}”.";
+        KeepsKind: "作成済みの {volume} は、{kind} のままだ。", "{volume} already exists, and stays an {kind}.";
+        ClassIsForNewDisks:
+            "StorageClass が効くのは、ディスクを新しく作るときだけだ。",
+            "A StorageClass applies only when a disk is created.";
         ClaimExists: "PVC「data」はすでにある。", "The PVC “data” already exists.";
         NamesAreUnique:
             "同じ名前の PVC は 1 つだけなので、PV も増えない。",
@@ -103,13 +116,28 @@ texts! {
         OneNodeOnly:
             "二重書き込みによる破損を防ぐため、{mode} でアタッチできるのは 1 台だけだ。",
             "{mode} allows only one node, since two could corrupt the data.";
+        ControllerAttached:
+            "Controller サービスが、{volume} を {nodes} にアタッチした。",
+            "The Controller service attached {volume} to {nodes}.";
+        AttachIsCentral:
+            "ストレージに指示するだけなので、ノードの外から行える。",
+            "It only instructs the storage, so it need not run on that node.";
+        ControllerSeesAll:
+            "全ノードのアタッチを把握している中央のコントローラーが、CSI を呼ぶ前に断った。",
+            "The central controller knows every node's attachments, and refused before calling CSI.";
 
         // Mounting.
+        NodeMounted:
+            "{pod_nodes} の Node サービスが、{volume} を {pods} にマウントした。",
+            "The Node service on {pod_nodes} mounted {volume} in {pods}.";
+        MountIsLocal:
+            "マウントはそのノードの OS の操作なので、外からは行えない。",
+            "A mount happens in the node's own operating system, so it cannot be done from outside.";
         NotAttachedHere:
             "{node} にアタッチされていないので、マウントできない。",
             "No pod on {node} can mount {volume}: it is not attached there.";
         Used: "{pod_nodes} の {pods} が、{volume} を使っている。", "{pods} on {pod_nodes} uses {volume}.";
-        HasWritten: "Pod は、試しに注文を 1 行書き込んだ。", "The pod has written an order to the file.";
+        HasWritten: "Pod がファイルに 1 行書き込んだ。", "The pod has written an order to the file.";
         Shared:
             "{pods} が、{pod_nodes} で {volume} を共有している。",
             "{pods} on {pod_nodes} share {volume}.";
@@ -136,6 +164,28 @@ texts! {
             "{volume} has moved to {nodes}, and its file is intact.";
         OldPodHadStopped: "古い Pod が止まってから、新しい Pod が書いたからだ。", "The old pod had stopped before a new one wrote to the file.";
 
+        // A node that does not respond.
+        CutOff: "node-a が応答しなくなった。", "node-a has stopped responding.";
+        StillWriting:
+            "{pods} はディスクに書き続けているが、Kubernetes にはそれが分からない。",
+            "{pods} keeps writing to the disk, but Kubernetes cannot tell.";
+        NothingToConfirm:
+            "node-a の Pod は停止を確認済みなので、待つ必要はない。",
+            "Its pod is known to have stopped, so there is nothing to wait for.";
+        Unanswered:
+            "node-a から応答がなく、アンマウントを確認できない。",
+            "node-a does not respond, so the unmount cannot be confirmed.";
+        DetachWaits:
+            "アンマウントを確認できないので、デタッチは待たされる。",
+            "The detach waits, because no unmount has been confirmed.";
+        WaitingProtects:
+            "{pods} が書いている間に別のノードへ渡すと、ファイルが壊れるからだ。",
+            "Handing the disk to another node while {pods} writes would corrupt the file.";
+        Reconnected: "node-a が、また応答するようになった。", "node-a responds again.";
+        ConfirmsUnmount:
+            "node-a は古い Pod を止め、アンマウントしたと報告してきた。",
+            "It has stopped the old pod, and confirmed the unmount.";
+
         // After a force detach.
         Unconfirmed:
             "デタッチ済みだが、{old_nodes} の {old_pods} はまだ {volume} を使っているかもしれない。",
@@ -156,9 +206,6 @@ texts! {
         WaitsForDetach:
             "{waiting} は、ボリュームがデタッチされるのを待っている。",
             "{waiting} waits until the volume is detached.";
-        WaitsForMount:
-            "{waiting} は、マウントされるまで起動できない。",
-            "{waiting} cannot start until {volume} is mounted in it.";
         StoppedWhileWaiting:
             "{volume} を待っていた Pod を止めた。",
             "Every pod that waited for {volume} was stopped.";
@@ -184,27 +231,16 @@ texts! {
             "Immediate：{volume} は空きのない {zone} に固定されていて、{waiting} を配置できない。",
             "Immediate: {waiting} is not scheduled, since {volume} is fixed in {zone}, which is full.";
         ZoneFollowedPod:
-            "WaitForFirstConsumer：{volume} を Pod のいる {zone} に作ったので、起動できた。",
-            "WaitForFirstConsumer: The pod runs, since {volume} was provisioned for it in {zone}.";
+            "WaitForFirstConsumer：Pod は、{volume} が {zone} にできるのを待ってから起動した。",
+            "WaitForFirstConsumer: The pod waited while {volume} was provisioned for it in {zone}.";
+        ZoneHasDisk:
+            "WaitForFirstConsumer：{volume} はもうあるので、次の Pod は作成を待たない。",
+            "WaitForFirstConsumer: {volume} exists now, so later pods do not wait for it.";
 
         NothingChanges: "何も変わらない。", "Nothing changes.";
         Rejected: "この操作は拒否された。", "The step was rejected.";
 
-        // On the buttons.
-        ButtonAttach: "アタッチ", "Attach";
-        ButtonMount: "マウント", "Mount";
-        ButtonUnmountAll: "すべて見えなくする", "Unmount all";
-        ButtonStopAndUnmount: "止めてアンマウント", "Stop and unmount";
-        ButtonDetach: "デタッチ", "Detach";
-        ButtonForceDetach: "強制デタッチ", "Force detach";
-        ButtonCreateClaim: "PVC を作成", "Create the PVC";
-        ButtonDeleteClaim: "PVC を削除", "Delete the PVC";
-        ButtonStartPod: "Pod を起動", "Start a pod";
-        ButtonStopPods: "Pod を停止", "Stop all";
-
         // In the picture.
-        Claim: "PVC data", "PVC data";
-        NoVolume: "PV なし", "no PV";
         BadgeWaiting: "実体 (PV) はまだない", "no PV · waiting";
         BadgeUnattached: "実体 (PV) {volume} ・ 未接続", "{volume} · not attached";
         BadgeOneNode: "実体 (PV) {volume} ・ {nodes}", "{volume} · {nodes}";
@@ -214,6 +250,7 @@ texts! {
         MarkNotAttached: "未アタッチ", "not attached";
         MarkOnePod: "Pod は 1 つまで", "one pod only";
         MarkStillMounted: "まだマウント中", "still mounted";
+        MarkUnconfirmed: "確認できない", "unconfirmed";
 
         /// Stands for the names of several pods.
         PodCount: "{count} 個の Pod", "{count} pods";

@@ -3,6 +3,7 @@
 //! | Placeholder | Value |
 //! |---|---|
 //! | `volume`, `zone` | The PV, and its zone |
+//! | `class`, `kind` | The StorageClass of the PV or else of the next PVC, and its kind of disk |
 //! | `mode`, `binding` | The access mode, and the binding mode |
 //! | `nodes` | The nodes that the volume is attached to |
 //! | `node` | The node that a rejection concerns |
@@ -20,7 +21,7 @@ use tsunagu_i18n::template::{fill, list};
 use tsunagu_model::names::{NodeId, Zone};
 use tsunagu_model::volume::{PodRef, Volume};
 
-/// Returns a message about a cluster, in the wording of the cluster's scene. `node` is the node
+/// Returns a message about a cluster, in the words that its figure uses. `node` is the node
 /// that a rejection concerns.
 pub(super) fn render(
     message: Message,
@@ -34,7 +35,7 @@ pub(super) fn render(
     let nodes = |is_listed: &dyn Fn(NodeId) -> bool| node_names(cluster, is_listed, lang);
     let nodes_of = |pods: &[PodRef]| nodes(&|id| pods.iter().any(|pod| pod.node == id));
     fill(
-        wording(message, cluster.scene, lang),
+        wording(message, cluster, lang),
         &[
             ("volume", volume.map_or("", |volume| volume.name.as_str())),
             (
@@ -43,6 +44,8 @@ pub(super) fn render(
                     .and_then(|volume| volume.zone.as_ref())
                     .map_or("", Zone::as_str),
             ),
+            ("class", cluster.class().name(cluster.settings.mode)),
+            ("kind", cluster.class().kind()),
             ("mode", cluster.settings.mode.as_str()),
             ("binding", cluster.settings.binding.as_str()),
             ("nodes", &nodes(&|id| cluster.is_attached_to(id))),

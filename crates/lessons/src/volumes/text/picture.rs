@@ -1,13 +1,13 @@
 //! The short labels that are drawn inside the picture.
 
-use super::chapter::wording;
+use super::label::Label;
 use super::messages::Message;
 use super::names::render;
-use crate::volumes::{Cluster, Scene};
+use crate::volumes::{Cluster, Contact, NODE_A};
 use alloc::string::String;
 use tsunagu_i18n::Lang;
 use tsunagu_model::names::NodeId;
-use tsunagu_model::volume::{Rejection, Rule};
+use tsunagu_model::volume::{Rejection, Rule, VolumeBindingMode};
 
 /// A rejection, as the picture shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,6 +30,7 @@ pub fn refusal(cluster: &Cluster, rejection: &Rejection, lang: Lang) -> Option<R
         Rule::AttachedElsewhere => Message::MarkHeld,
         Rule::ZoneMismatch => Message::MarkWrongZone,
         Rule::NotAttachedToNode => Message::MarkNotAttached,
+        Rule::StillMounted if cluster.is_mounted_out_of_reach() => Message::MarkUnconfirmed,
         Rule::StillMounted => Message::MarkStillMounted,
         _ => return None,
     };
@@ -40,8 +41,18 @@ pub fn refusal(cluster: &Cluster, rejection: &Rejection, lang: Lang) -> Option<R
     })
 }
 
-/// Returns the text of the badge next to the PVC in [`Scene::Full`]: the PV's name, and where it is
-/// attached.
+/// Returns the mark of an unmount that node-a has yet to confirm, if there is one.
+#[must_use]
+pub fn unanswered(cluster: &Cluster, lang: Lang) -> Option<Refusal> {
+    (cluster.contact == Contact::StopUnanswered && cluster.is_used_on(NODE_A)).then(|| Refusal {
+        node: NODE_A,
+        text: render(Message::MarkUnconfirmed, cluster, None, lang),
+        is_attach: false,
+    })
+}
+
+/// Returns the text of the badge next to the PVC in the chapter's demo: the PV's name, and where it
+/// is attached.
 #[must_use]
 pub fn badge(cluster: &Cluster, lang: Lang) -> String {
     let message = match cluster.volume().map(|volume| volume.attachments.len()) {
@@ -53,14 +64,15 @@ pub fn badge(cluster: &Cluster, lang: Lang) -> String {
     render(message, cluster, None, lang)
 }
 
-/// Returns the label of the PVC.
+/// Returns what has happened to the disk and the first pod in a cluster of `zones`, in order.
 #[must_use]
-pub fn claim(scene: Scene, lang: Lang) -> &'static str {
-    wording(Message::Claim, scene, lang)
-}
-
-/// Returns the label of the dashed outline that is drawn in place of a missing volume.
-#[must_use]
-pub fn no_volume(scene: Scene, lang: Lang) -> &'static str {
-    wording(Message::NoVolume, scene, lang)
+pub fn milestones(cluster: &Cluster) -> &'static [Label] {
+    match cluster.settings.binding {
+        _ if cluster.volume().is_none() => &[],
+        VolumeBindingMode::WaitForFirstConsumer => {
+            &[Label::Scheduled, Label::WaitsForDisk, Label::Started]
+        }
+        VolumeBindingMode::Immediate if cluster.waiting.is_empty() => &[Label::Provisioned],
+        VolumeBindingMode::Immediate => &[Label::Provisioned, Label::Unschedulable],
+    }
 }

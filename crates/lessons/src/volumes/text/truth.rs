@@ -4,7 +4,9 @@ use super::hint::{Discovery, StepHint};
 use super::messages::Message;
 use super::verdict::explain;
 use crate::truth::{Check, Statement, Suggestion};
-use crate::volumes::{Cluster, NODE_A, NODE_B, Session, UserAction, latest_claim};
+use crate::volumes::{
+    Cluster, Contact, NODE_A, NODE_B, Service, Session, UserAction, latest_claim,
+};
 use alloc::vec::Vec;
 use tsunagu_model::Step;
 use tsunagu_model::names::NodeId;
@@ -32,10 +34,21 @@ impl Statement<Cluster> for Message {
         let rejected = cluster.rejected_node();
         let waiting = cluster.waiting.first().map(|pod| pod.node);
         let just = |is_match| cluster.has_just_emitted(is_match);
+        let has_called = |service| cluster.calls().iter().any(|call| call.service == service);
         match self {
-            NoClaim | ZoneHasNoClaim => cluster.history.now().claim_ids().next().is_none(),
+            NoClaim | ZoneHasNoClaim => !has_claim(cluster),
             DiskNeedsClaim | NothingToDelete => !has_claim(cluster) && disks(cluster) == 0,
-            Provisioned | DriverCreatedIt => volume.is_some(),
+            Provisioned => volume.is_some(),
+            ControllerCreatedIt => has_called(Service::Controller) && nodes == 0,
+            OtherKind | ClassDecides => {
+                let new = volume.map(|it| (it.size_gib, it.class));
+                cluster.history.events().any(|event| {
+                    matches!(event, Event::ClaimCreated { spec, class, .. }
+                        if new.is_some_and(|new| new.0 == spec.size_gib && new.1 != *class))
+                })
+            }
+            ClassChosen => !has_claim(cluster) && cluster.class() == cluster.next_class,
+            KeepsKind | ClassIsForNewDisks => volume.is_some() && cluster.calls().is_empty(),
             ClaimExists | NamesAreUnique | ZoneHasClaim => has_claim(cluster) && disks(cluster) < 2,
             Deleted | DeletedByDefault => just(|it| matches!(it, Event::VolumeDeleted { .. })),
 
@@ -64,13 +77,21 @@ impl Statement<Cluster> for Message {
 
             Unattached => volume.is_some() && nodes == 0,
             MountNeedsAttach => rejected.map_or(nodes == 0, can_attach),
-            Attached => nodes > 0,
+            Attached | ControllerAttached => nodes > 0,
+            AttachIsCentral => {
+                has_called(Service::Controller)
+                    && !NODES.map(Service::Node).into_iter().any(has_called)
+            }
+            ControllerSeesAll => {
+                cluster.calls().is_empty() && rejected.is_some_and(|node| !can_attach(node))
+            }
             NotMountedYet => !NODES.into_iter().any(|node| cluster.may_be_used_on(node)),
             AttachedElsewhere => nodes == 1 && rejected.is_some_and(|node| !can_attach(node)),
             OneNodeOnly => nodes == 1 && !mode.is_multi_attach_allowed(),
 
             NotAttachedHere => rejected.is_some_and(|node| !cluster.is_attached_to(node)),
-            Used => pods == 1,
+            Used | NodeMounted => pods == 1,
+            MountIsLocal => has_called(Service::Node(NODE_A)) && cluster.is_used_on(NODE_A),
             HasWritten => pods == 1 && mode != AccessMode::ReadOnlyMany,
             Shared => pods > 1,
             SharedDespiteOnce | OnceCountsNodes => {
@@ -92,6 +113,13 @@ impl Statement<Cluster> for Message {
                     && !cluster.is_damaged()
             }
 
+            CutOff => cluster.is_cut_off(),
+            StillWriting | Unanswered => cluster.is_cut_off() && cluster.is_used_on(NODE_A),
+            NothingToConfirm => !cluster.may_be_used_on(NODE_A),
+            DetachWaits | WaitingProtects => cluster.is_cut_off() && rejected == Some(NODE_A),
+            Reconnected => !cluster.is_cut_off(),
+            ConfirmsUnmount => has_called(Service::Node(NODE_A)) && !cluster.may_be_used_on(NODE_A),
+
             Unconfirmed => nodes == 0 && has_old_pods,
             ForceDoesNotWait => has_old_pods,
             OldPodsMayWrite => has_old_pods && mode != AccessMode::ReadOnlyMany,
@@ -99,7 +127,6 @@ impl Statement<Cluster> for Message {
             CorruptedAsDrawn | StaysCorrupted => cluster.is_damaged(),
 
             WaitsForDetach => nodes > 0 && waiting.is_some_and(|node| !can_attach(node)),
-            WaitsForMount => waiting.is_some_and(|node| cluster.is_attached_to(node)),
             StoppedWhileWaiting => waiting.is_none(),
             StartedByItself => waiting.is_none() && just(|it| matches!(it, Event::Mounted { .. })),
 
@@ -107,7 +134,10 @@ impl Statement<Cluster> for Message {
             ZoneIsFixed => is_immediate && has_zone && nodes == 0,
             ZoneIsOpen => has_claim(cluster) && volume.is_none() && waiting.is_none(),
             ZoneIsFull => is_immediate && waiting.is_some_and(|it| is_in_another_zone(cluster, it)),
-            ZoneFollowedPod => !is_immediate && has_zone && pods > 0,
+            ZoneFollowedPod => {
+                !is_immediate && pods > 0 && just(|it| matches!(it, Event::Provisioned { .. }))
+            }
+            ZoneHasDisk => !is_immediate && pods > 1 && !has_called(Service::Controller),
 
             NothingChanges => cluster
                 .last_steps()
@@ -124,11 +154,9 @@ impl Statement<Cluster> for Message {
                 }),
 
             // A refusal without a reason, or a label, must not be the verdict.
-            Rejected | ButtonAttach | ButtonMount | ButtonUnmountAll | ButtonStopAndUnmount
-            | ButtonDetach | ButtonForceDetach | ButtonCreateClaim | ButtonDeleteClaim
-            | ButtonStartPod | ButtonStopPods | Claim | NoVolume | BadgeWaiting
-            | BadgeUnattached | BadgeOneNode | BadgeBothNodes | MarkHeld | MarkWrongZone
-            | MarkNotAttached | MarkOnePod | MarkStillMounted | PodCount => false,
+            Rejected | BadgeWaiting | BadgeUnattached | BadgeOneNode | BadgeBothNodes
+            | MarkHeld | MarkWrongZone | MarkNotAttached | MarkOnePod | MarkStillMounted
+            | MarkUnconfirmed | PodCount => false,
         }
     }
 }
@@ -140,6 +168,7 @@ impl Suggestion<Session> for Discovery {
         match self {
             Discovery::Provisioned => disks(old) < disks(new),
             Discovery::Deleted => disks(old) > 0 && !has_claim(new),
+            Discovery::OtherKind => disks(old) < disks(new) && new.has_changed_class(),
             Discovery::Attached => node.is_some() && (attachments(old), attachments(new)) == (0, 1),
             Discovery::Mounted => node.is_some() && mounts(old) < mounts(new),
             Discovery::SecondPod => node.is_some() && (mounts(old), mounts(new)) == (1, 2),
@@ -148,8 +177,10 @@ impl Suggestion<Session> for Discovery {
             }
             Discovery::Moved => node.is_some() && new.rejection().is_none(),
             Discovery::StillMounted => is_click(UserAction::Detach) && mounts(old) > 0,
+            Discovery::Unanswered => old.is_cut_off() && new.contact == Contact::StopUnanswered,
+            Discovery::DetachWaits => is_click(UserAction::Detach) && old.is_cut_off(),
             Discovery::Forced => is_click(UserAction::ForceDetach) && attachments(old) > 0,
-            Discovery::TwoWriters => node.is_some() && old.mounts.len() < new.mounts.len(),
+            Discovery::TwoWriters => node.is_some() && old.writes.len() < new.writes.len(),
             Discovery::FullZone => after.clusters().iter().filter(|it| mounts(it) > 0).count() == 1,
             Discovery::WrongZone => node.is_some_and(|node| is_in_another_zone(old, node)),
             Discovery::RightZone => node.is_some() && old.settings.zones && old.volume().is_none(),
@@ -163,6 +194,9 @@ impl Suggestion<Session> for StepHint {
         let attaches = node.is_some_and(|it| !old.is_attached_to(it) && new.is_attached_to(it));
         match self {
             StepHint::CreateClaim => !has_claim(old) && has_claim(new),
+            StepHint::UseClass => old.next_class != new.next_class,
+            StepHint::DeleteClaim => has_claim(old) && !has_claim(new),
+            StepHint::CutOff => node == Some(NODE_A) && !old.is_cut_off() && new.is_cut_off(),
             StepHint::Attach => attaches,
             StepHint::StartPod => node.is_some() && (mounts(old), mounts(new)) == (0, 1),
             StepHint::Unmount => mounts(old) > 0 && mounts(new) == 0,
@@ -170,10 +204,8 @@ impl Suggestion<Session> for StepHint {
             StepHint::AttachAfterForce => attaches && !old.unconfirmed().is_empty(),
             StepHint::Zones => !old.settings.zones && new.settings.zones,
             StepHint::Binding => old.settings.binding != new.settings.binding,
-            StepHint::ResetToMove => !old.unconfirmed().is_empty(),
-            StepHint::ResetToForce => {
-                (old.history.events()).any(|it| matches!(it, Event::Unmounted { .. }))
-            }
+            StepHint::ResetToMove => !old.has_moved_safely() && new.is_used_on(NODE_A),
+            StepHint::ResetToCutOff => !old.is_used_on(NODE_A) && new.is_used_on(NODE_A),
         }
     }
 }

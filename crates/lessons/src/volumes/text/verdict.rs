@@ -5,7 +5,7 @@ use super::messages::Message;
 use super::names::render;
 use crate::Verdict;
 use crate::volumes::cluster::Change;
-use crate::volumes::{Cluster, NODE_B, Scene, Setting, UserAction};
+use crate::volumes::{Cluster, NODE_A, NODE_B, Scene, Setting, UserAction};
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_model::volume::{AccessMode, Event, Rejection, Rule, Volume, VolumeBindingMode};
 
@@ -58,6 +58,11 @@ pub(super) fn explain(cluster: &Cluster) -> Explanation {
         (Some(Change::Setting(setting)), _) => {
             Explanation::plain(meaning_of_setting(cluster, setting), Message::NewClaim)
         }
+        (Some(Change::Action(UserAction::UseClass(_))), _) => explain_class(cluster),
+        (Some(Change::Action(UserAction::ToggleCutOff)), _) => explain_contact(cluster),
+        _ if cluster.has_just_gone_unanswered() => {
+            Explanation::new(Tone::Danger, Message::Unanswered, Message::StillWriting)
+        }
         (_, Some(rejection)) => explain_rejection(cluster, rejection),
         (Some(Change::Nothing), None) => {
             let state = explain_state(cluster);
@@ -93,15 +98,53 @@ const fn meaning_of_mode(mode: AccessMode) -> Message {
     }
 }
 
+/// Explains the choice of a StorageClass.
+fn explain_class(cluster: &Cluster) -> Explanation {
+    match cluster.volume() {
+        Some(_) => Explanation::plain(Message::KeepsKind, Message::ClassIsForNewDisks),
+        None => Explanation::plain(Message::ClassChosen, Message::DiskNeedsClaim),
+    }
+}
+
+/// Explains that node-a was cut off or reconnected.
+fn explain_contact(cluster: &Cluster) -> Explanation {
+    let is_cut_off = cluster.is_cut_off();
+    let result = if is_cut_off {
+        Message::CutOff
+    } else {
+        Message::Reconnected
+    };
+    let (tone, reason) = if cluster.is_damaged() {
+        (Tone::Danger, Message::StaysCorrupted)
+    } else if cluster.is_mounted_out_of_reach() {
+        (Tone::Danger, Message::StillWriting)
+    } else if cluster.has_just_emitted(|event| matches!(event, Event::Unmounted { .. })) {
+        (Tone::Plain, Message::ConfirmsUnmount)
+    } else if !is_cut_off {
+        (Tone::Plain, explain_state(cluster).result)
+    } else if cluster.may_be_used_on(NODE_A) {
+        (Tone::Danger, Message::OldPodsMayWrite)
+    } else {
+        (Tone::Plain, Message::NothingToConfirm)
+    };
+    Explanation::new(tone, result, reason)
+}
+
 fn explain_rejection(cluster: &Cluster, rejection: &Rejection) -> Explanation {
     let (result, reason) = match cluster.root_cause(rejection) {
         Rule::AttachedElsewhere if rejection.rule() == Rule::NotAttachedToNode => {
             (Message::NotAttachedHere, Message::OneNodeOnly)
         }
+        Rule::AttachedElsewhere if cluster.scene.has_services() => {
+            (Message::AttachedElsewhere, Message::ControllerSeesAll)
+        }
         Rule::AttachedElsewhere => (Message::AttachedElsewhere, Message::OneNodeOnly),
         Rule::NotAttachedToNode => (Message::NotAttachedHere, Message::MountNeedsAttach),
         Rule::ZoneMismatch => (Message::WrongZone, why_the_zone_is_fixed(cluster)),
         Rule::ReadWriteOncePodConflict => (Message::UsedByOnlyPod, Message::MeansOnePod),
+        Rule::StillMounted if cluster.is_mounted_out_of_reach() => {
+            (Message::DetachWaits, Message::WaitingProtects)
+        }
         Rule::StillMounted => (Message::StillMounted, Message::UnmountComesFirst),
         Rule::NotProvisioned => (Message::NotProvisioned, Message::AttachProvisions),
         Rule::ClaimExists => (Message::ClaimExists, Message::NamesAreUnique),
@@ -142,18 +185,21 @@ fn explain_state(cluster: &Cluster) -> Explanation {
 }
 
 fn explain_missing_volume(cluster: &Cluster) -> Explanation {
-    match cluster.last_change {
-        _ if cluster.scene == Scene::Full => {
-            Explanation::plain(Message::NotProvisioned, Message::AttachProvisions)
-        }
-        Some(_) => Explanation::plain(Message::Deleted, Message::DeletedByDefault),
-        None => Explanation::plain(Message::NoClaim, Message::DiskNeedsClaim),
+    if cluster.scene == Scene::Full {
+        Explanation::plain(Message::NotProvisioned, Message::AttachProvisions)
+    } else if cluster.has_just_emitted(|event| matches!(event, Event::VolumeDeleted { .. })) {
+        Explanation::plain(Message::Deleted, Message::DeletedByDefault)
+    } else {
+        Explanation::plain(Message::NoClaim, Message::DiskNeedsClaim)
     }
 }
 
 fn explain_unattached(cluster: &Cluster, volume: &Volume) -> Explanation {
+    if cluster.has_changed_class() {
+        return Explanation::new(Tone::Success, Message::OtherKind, Message::ClassDecides);
+    }
     if cluster.scene == Scene::Provision {
-        return Explanation::plain(Message::Provisioned, Message::DriverCreatedIt);
+        return Explanation::plain(Message::Provisioned, Message::ControllerCreatedIt);
     }
     if !volume.unconfirmed.is_empty() {
         return Explanation::new(
@@ -175,6 +221,9 @@ fn explain_unattached(cluster: &Cluster, volume: &Volume) -> Explanation {
 }
 
 fn explain_attached(cluster: &Cluster, volume: &Volume) -> Explanation {
+    if cluster.scene.has_services() {
+        return Explanation::plain(Message::ControllerAttached, Message::AttachIsCentral);
+    }
     let has_zone = volume.zone.is_some();
     if cluster.has_just_emitted(|event| matches!(event, Event::Provisioned { .. })) {
         let (result, reason) = if has_zone {
@@ -207,6 +256,7 @@ fn explain_mounted(cluster: &Cluster, volume: &Volume) -> Explanation {
         Message::Used
     };
     let (result, reason) = match volume.mode {
+        _ if cluster.scene.has_services() => (Message::NodeMounted, Message::MountIsLocal),
         _ if has_just_moved(cluster) => (Message::Moved, Message::OldPodHadStopped),
         _ if has_started_by_itself(cluster) => (usage, Message::StartedByItself),
         AccessMode::ReadWriteOnce if is_shared => {
@@ -225,18 +275,15 @@ fn with_most_urgent_reason(cluster: &Cluster, explanation: Explanation) -> Expla
     let Explanation { tone, result, .. } = explanation;
     let may_collide =
         !cluster.unconfirmed().is_empty() && !cluster.settings.mode.is_multi_attach_allowed();
-    let attach_rejection = cluster
-        .waiting
-        .first()
-        .map(|pod| cluster.attach_rejection(pod.node));
-    match (result, attach_rejection) {
+    let is_awaited =
+        (cluster.waiting.first()).is_some_and(|pod| cluster.attach_rejection(pod.node).is_some());
+    match result {
         _ if cluster.is_damaged() => {
             Explanation::new(Tone::Danger, result, Message::StaysCorrupted)
         }
-        (Message::SharedDespiteOnce | Message::Unconfirmed, _) => explanation,
+        Message::SharedDespiteOnce | Message::Unconfirmed => explanation,
         _ if may_collide => Explanation::new(Tone::Danger, result, Message::OldPodsMayWrite),
-        (_, Some(Some(_))) => Explanation::new(tone, result, Message::WaitsForDetach),
-        (Message::Attached, Some(None)) => Explanation::new(tone, result, Message::WaitsForMount),
+        _ if is_awaited => Explanation::new(tone, result, Message::WaitsForDetach),
         _ => explanation,
     }
 }
@@ -244,7 +291,13 @@ fn with_most_urgent_reason(cluster: &Cluster, explanation: Explanation) -> Expla
 /// Explains one of the two clusters of [`Scene::Zones`], in a single sentence.
 fn explain_binding_mode(cluster: &Cluster) -> Explanation {
     if cluster.is_used_on(NODE_B) && cluster.rejection().is_none() {
-        return Explanation::without_reason(Tone::Success, Message::ZoneFollowedPod);
+        let has_waited = cluster.has_just_emitted(|it| matches!(it, Event::Provisioned { .. }));
+        let result = if has_waited {
+            Message::ZoneFollowedPod
+        } else {
+            Message::ZoneHasDisk
+        };
+        return Explanation::without_reason(Tone::Success, result);
     }
     let result = match cluster.rejection().map(Rejection::rule) {
         Some(Rule::UnknownClaim) => Message::ZonePodNeedsClaim,
