@@ -99,7 +99,7 @@ fn chapter_controls_omit_undo_and_links() {
 fn chapter_controls_select_the_chapters_words() {
     for (figure, standard, chapter) in [
         ("provision", "「PVC を作成」", "「要求を出す」"),
-        ("attach-mount", "「アタッチ」", "「繋ぐ」"),
+        ("attach-mount", "「ここへアタッチ」", "「ここへ繋ぐ」"),
         ("moving", "強制デタッチ", "応答を待たずに外す"),
         ("zones", "PV なし", "実体なし"),
     ] {

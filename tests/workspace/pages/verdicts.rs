@@ -60,9 +60,9 @@ const CLAIMS: &[(&str, &[&str])] = &[
         &["0/1 ContainerCreating", "Multi-Attach"],
     ),
     ("got an SSD", &["data Bound fast", "type: SSD"]),
-    ("refused before calling CSI", &["Multi-Attach"]),
+    ("sees all nodes refused", &["Multi-Attach"]),
     (
-        "keeps writing to the disk",
+        "keeps writing, but",
         &["node-a NotReady", "pv-1 node-a true"],
     ),
     ("the unmount cannot be confirmed", &["web-1 Terminating"]),

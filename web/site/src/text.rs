@@ -24,7 +24,7 @@ texts! {
             "章にはこう書く。すでに `<script setup>` がある章では、`import` の行をその中に足す。",
             "Add this to a chapter. If the chapter already has a `<script setup>`, put the `import` line into that one.";
         EmbeddingCommit:
-            "CI はこのアーカイブからインストールするので、章、`package.json`、ロックファイルと一緒にアーカイブもコミットする。",
+            "章、`package.json`、ロックファイルと一緒に、アーカイブもコミットする。CI がこのアーカイブからインストールするからだ。",
             "Commit the archive together with the chapter, `package.json` and the lockfile, because your CI installs from it.";
         // In these two, the brackets mark the text of a link.
         EmbeddingInstall:

@@ -104,6 +104,12 @@ impl Cluster {
             .any(is_match)
     }
 
+    /// Returns whether the reader's last action mounted a volume that it did not have to provision.
+    pub(super) fn has_just_reused_volume(&self) -> bool {
+        self.has_just_emitted(|event| matches!(event, Event::Mounted { .. }))
+            && !self.has_just_emitted(|event| matches!(event, Event::Provisioned { .. }))
+    }
+
     /// Returns the PV of the figure's PVC, if it has one.
     #[must_use]
     pub fn volume(&self) -> Option<&Volume> {

@@ -23,6 +23,7 @@ impl InChapter for Label {
     fn in_chapter(self) -> Option<&'static str> {
         Some(match self {
             Label::Attach => "繋ぐ",
+            Label::AttachHere => "ここへ繋ぐ",
             Label::Mount => "Pod に見せる",
             Label::StopAndUnmount => "止めて見えなくする",
             Label::Detach => "ノードから外す",
@@ -55,7 +56,7 @@ impl InChapter for Takeaway {
                 "止まったと確かめられるまで外さないのは、二重書き込みを防ぐためだ。"
             }
             Takeaway::Zones => {
-                "Pod を先に置けば区画はずれないが、その Pod は実体ができるまで待たされる。"
+                "WaitForFirstConsumer は Pod の区画に作るが、最初の Pod は実体を待つ。"
             }
             Takeaway::Sharing | Takeaway::Full => return None,
         })
@@ -69,9 +70,9 @@ impl InChapter for Message {
             Message::DiskNeedsClaim => "要求が来るまで、実体は作られない。",
             Message::Provisioned => "要求に応えて、{kind} の実体 {volume} が作られた。",
             Message::ControllerCreatedIt => {
-                "Controller 側がストレージに作らせたので、ノードは関わっていない。"
+                "Controller 側がストレージに作成を指示しただけで、ノードは関わっていない。"
             }
-            Message::ClassDecides => "実体の種類は、要求の中身ではなく Class で決まるからだ。",
+            Message::ClassDecides => "大きさは要求が決め、実体の種類は Class が決める。",
             Message::ClassChosen => "次の要求は、Class「{class}」を使う。",
             Message::ClassIsForNewDisks => "Class が効くのは、実体を新しく作るときだけだ。",
             Message::ClaimExists => "この要求は、すでに出してある。",
@@ -81,7 +82,7 @@ impl InChapter for Message {
             Message::NothingToDelete => "消す要求がない。",
             Message::ControllerAttached => "Controller 側が、{volume} を {nodes} に繋いだ。",
             Message::ControllerSeesAll => {
-                "どのノードに繋がっているかを知る中央が、CSI を呼ぶ前に断った。"
+                "繋げるのは 1 台だけなので、全ノードを見渡す中央のコントローラが断った。"
             }
             Message::NodeMounted => "{pod_nodes} の Node 側が、{volume} を {pods} に見せた。",
             Message::MountIsLocal => "見せるのはそのノードの OS の操作なので、外からは行えない。",

@@ -14,10 +14,10 @@ texts! {
             "「{control}」を押して、20 GiB のディスクを要求してみよう。",
             "Ask for a 20 GiB disk with “{control}”.";
         Deleted:
-            "「{control}」で要求を取り下げたら、ディスクは残るだろうか。",
+            "「{control}」を押したら、ディスクは残るだろうか。",
             "Will the disk outlive its request? Try “{control}”.";
         OtherKind:
-            "同じ要求で「{control}」を押すと、今度は何ができるだろう。",
+            "もう一度「{control}」を押すと、同じ要求から何ができるだろう。",
             "What does the same request get from this class? Try “{control}”.";
         Attached:
             "まずは、{node} の「{control}」から始めよう。",
@@ -50,7 +50,7 @@ texts! {
             "{node} の「{control}」を押して、ファイルがどうなるか見てみよう。",
             "Click “{control}” on {node}, and watch the file.";
         FullZone:
-            "zone-a には空きがない。「{control}」を押すと、どちらの Pod が動くだろう。",
+            "zone-a には Pod を置く空きがない。「{control}」を押すと、どちらの Pod が動くだろう。",
             "zone-a is full. After “{control}”, which pod will run?";
         WrongZone:
             "実体とは区画の違う {node} で、「{control}」を押してみよう。",
@@ -86,10 +86,10 @@ texts! {
             "{node} の「{control}」で、使う Pod を用意する。",
             "First add a pod with “{control}” on {node}.";
         Unmount:
-            "移すときは逆の手順になるので、まず「{control}」を押す。",
-            "A move reverses the steps, starting with “{control}”.";
+            "移す前に、「{control}」で今の Pod を止める。",
+            "Before a move, end the current pod with “{control}”.";
         Detach:
-            "次に「{control}」で、node-a から外す。",
+            "次は「{control}」で、node-a からディスクを取り戻す。",
             "Next, “{control}” takes it off node-a.";
         AttachAfterForce:
             "古い Pod を残したまま、{node} の「{control}」が通ってしまう。",

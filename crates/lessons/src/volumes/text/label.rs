@@ -26,6 +26,7 @@ texts! {
 
         // On the controls.
         Attach: "アタッチ", "Attach";
+        AttachHere: "ここへアタッチ", "Attach here";
         Mount: "マウント", "Mount";
         UnmountAll: "すべて見えなくする", "Unmount all";
         StopAndUnmount: "止めてアンマウント", "Stop and unmount";
@@ -42,15 +43,15 @@ texts! {
         Claim: "PVC data", "PVC data";
         NoClaim: "PVC なし", "no PVC";
         NoVolume: "PV なし", "no PV";
-        Full: "空きなし", "full";
+        Full: "満杯", "full";
         NoResponse: "応答なし", "unreachable";
         Central: "中央（全体で 1 つ）", "One per cluster";
         Storage: "ストレージ", "Storage";
         Provisioner: "プロビジョナー", "provisioner";
         AttachDetachController: "attach/detach コントローラー", "attach/detach controller";
         Kubelet: "kubelet", "kubelet";
-        ControllerService: "Controller サービス", "CSI Controller service";
-        NodeService: "Node サービス", "CSI Node service";
+        ControllerService: "CSI Controller サービス", "CSI Controller service";
+        NodeService: "CSI Node サービス", "CSI Node service";
         NoCall: "呼び出さない", "no call";
 
         // What has happened in a cluster of `zones`, in order.
@@ -83,6 +84,8 @@ pub fn option(setting: Setting, lang: Lang) -> &'static str {
 pub fn button(cluster: &Cluster, action: UserAction, lang: Lang) -> &'static str {
     let label = match action {
         UserAction::UseClass(class) => return class.name(cluster.settings.mode),
+        // The node is only the target of this step, although the button is on it.
+        UserAction::Attach(_) if cluster.scene.has_services() => Label::AttachHere,
         UserAction::Attach(_) => Label::Attach,
         UserAction::Mount(_) => Label::Mount,
         // The chapter's demo has no button that starts a pod, so this label does not mention
@@ -105,7 +108,7 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Title {
         Provision: "ディスクを要求する", "Asking for a disk";
-        AttachMount: "web-1 に届けるのは誰？", "Who gets the disk to web-1?";
+        AttachMount: "誰がディスクを web-1 に届ける？", "Who gets the disk to web-1?";
         Sharing: "2 つ目の Pod からも使える？", "Can a second pod use it?";
         Moving: "node-b へ移す", "Moving to node-b";
         Zones: "ディスクが先か、Pod が先か", "Disk first, or pod first?";
@@ -117,8 +120,8 @@ texts! {
     /// The sentence that sums up each [`Scene`].
     pub(super) enum Takeaway {
         Provision:
-            "PVC はディスクを要求するだけで、何を作るかは StorageClass が決める。",
-            "A PVC only asks for a disk. Its StorageClass decides which kind.";
+            "PVC は要求で、PV はそれに応えて StorageClass のとおりに作られたディスクだ。",
+            "A PVC is a request. A PV is the disk for it, of the kind that the StorageClass says.";
         AttachMount:
             "アタッチは全ノードを見渡せる中央が行い、マウントは各ノードが行う。",
             "Attaching needs a view of all nodes. Only the node itself can mount.";
@@ -129,8 +132,8 @@ texts! {
             "アンマウントの確認を待つのは、二重書き込みを防ぐためだ。",
             "Waiting for the unmount is what prevents two writers.";
         Zones:
-            "Pod を先に置けばゾーンはずれないが、その Pod はディスクの作成を待たされる。",
-            "Scheduling first gets the zone right, but the pod waits for its disk.";
+            "WaitForFirstConsumer は Pod のゾーンに作るが、最初の Pod は作成を待つ。",
+            "WaitForFirstConsumer gets the zone right, but the first pod waits.";
         Full:
             "作る、ノードに繋ぐ、Pod に見せる。「Once」は、繋ぐ段の制限だ。",
             "Attach per node, mount per pod: “once” means one node.";

@@ -12,17 +12,17 @@ texts! {
         NoClaim: "PVC はまだない。", "There is no PVC yet.";
         DiskNeedsClaim: "PVC で要求されるまで、ディスクは作られない。", "No disk is created until a PVC requests one.";
         Provisioned:
-            "PVC「data」のために、{kind} の {volume} が作られた。",
+            "PVC「data」のために、{kind} の PV「{volume}」が作られた。",
             "The {kind} {volume} was provisioned for the PVC “data”.";
         ControllerCreatedIt:
-            "Controller サービスがストレージに作らせたので、ノードは関わっていない。",
+            "Controller サービスがストレージに作成を指示しただけで、ノードは関わっていない。",
             "The Controller service had the storage create it, and no node took part.";
         OtherKind:
             "同じ 20 GiB の要求から、{kind} の {volume} ができた。",
             "The same request for 20 GiB got an {kind}, {volume}.";
         ClassDecides:
-            "ディスクの種類は、要求の中身ではなく StorageClass で決まるからだ。",
-            "The StorageClass decides the kind of disk, not the request.";
+            "容量は PVC が決め、ディスクの種類は StorageClass が決める。",
+            "The PVC decides the size, and the StorageClass the kind of disk.";
         ClassChosen:
             "次の PVC は、StorageClass「{class}」を使う。",
             "The next PVC will name the StorageClass “{class}”.";
@@ -111,10 +111,10 @@ texts! {
         NotMountedYet: "アタッチしただけでは、Pod から見えない。", "No pod sees it until it is mounted.";
         ShareSkipsAttach: "実際の NFS は、ふつうこの繋ぐ段を省く。", "Real NFS usually skips this step.";
         AttachedElsewhere:
-            "{nodes} に接続中なので、{node} にはアタッチできない（Multi-Attach error）。",
+            "{nodes} にアタッチ済みなので、{node} にはアタッチできない（Multi-Attach error）。",
             "{node} cannot attach {volume} while {nodes} has it (Multi-Attach error).";
         OneNodeOnly:
-            "二重書き込みによる破損を防ぐため、{mode} でアタッチできるのは 1 台だけだ。",
+            "2 台のノードが書くとデータが壊れるので、{mode} は 1 台にしか許さない。",
             "{mode} allows only one node, since two could corrupt the data.";
         ControllerAttached:
             "Controller サービスが、{volume} を {nodes} にアタッチした。",
@@ -123,8 +123,8 @@ texts! {
             "ストレージに指示するだけなので、ノードの外から行える。",
             "It only instructs the storage, so it need not run on that node.";
         ControllerSeesAll:
-            "全ノードのアタッチを把握している中央のコントローラーが、CSI を呼ぶ前に断った。",
-            "The central controller knows every node's attachments, and refused before calling CSI.";
+            "許されるのは 1 台だけなので、全ノードを見渡す中央のコントローラーが断った。",
+            "Only one node may have it, so the controller that sees all nodes refused.";
 
         // Mounting.
         NodeMounted:
@@ -151,7 +151,7 @@ texts! {
         StillAttached:
             "アンマウントしたが、{volume} は {nodes} にアタッチされたままだ。",
             "{volume} was unmounted, but is still attached to {nodes}.";
-        DetachIsSeparate: "アンマウントとデタッチは、別々の段だ。", "Detaching is a step of its own.";
+        DetachIsSeparate: "アンマウントとデタッチは、別々の操作だ。", "Detaching is a step of its own.";
         Detached: "{volume} をノードからデタッチした。", "{volume} was detached.";
         FreeToMove: "これで、どのノードにもアタッチし直せる。", "Either node can attach it now.";
         StaysInZone: "外しても、実体は {zone} から動かない。", "It stays in {zone} all the same.";
@@ -165,10 +165,10 @@ texts! {
         OldPodHadStopped: "古い Pod が止まってから、新しい Pod が書いたからだ。", "The old pod had stopped before a new one wrote to the file.";
 
         // A node that does not respond.
-        CutOff: "node-a が応答しなくなった。", "node-a has stopped responding.";
+        CutOff: "node-a が、Kubernetes に応答しなくなった。", "node-a has stopped responding to Kubernetes.";
         StillWriting:
-            "{pods} はディスクに書き続けているが、Kubernetes にはそれが分からない。",
-            "{pods} keeps writing to the disk, but Kubernetes cannot tell.";
+            "ディスクには届くので {pods} は書き続けているが、Kubernetes にはそれが分からない。",
+            "{pods} still reaches the disk and keeps writing, but Kubernetes cannot tell.";
         NothingToConfirm:
             "node-a の Pod は停止を確認済みなので、待つ必要はない。",
             "Its pod is known to have stopped, so there is nothing to wait for.";
@@ -200,6 +200,12 @@ texts! {
         CorruptedAsDrawn:
             "{old_nodes} の Pod が止まっていなければ、図のようにファイルが壊れる。",
             "If {old_nodes} did not stop writing, the file is corrupted, as drawn.";
+        BothWrote:
+            "2 台のノードが、互いを知らずに {volume} に書いた。",
+            "Two nodes have written to {volume} without knowing of each other.";
+        NeverStopped:
+            "{old_pods} は止まっていなかったので、ファイルが壊れた。",
+            "{old_pods} had never stopped, so the file is corrupted.";
         StaysCorrupted: "壊れたファイルは、元に戻らない。", "The file stays corrupted.";
 
         // A pod that waits.
@@ -250,7 +256,7 @@ texts! {
         MarkNotAttached: "未アタッチ", "not attached";
         MarkOnePod: "Pod は 1 つまで", "one pod only";
         MarkStillMounted: "まだマウント中", "still mounted";
-        MarkUnconfirmed: "確認できない", "unconfirmed";
+        MarkUnconfirmed: "停止は未確認", "unconfirmed";
 
         /// Stands for the names of several pods.
         PodCount: "{count} 個の Pod", "{count} pods";

@@ -64,11 +64,12 @@ pub fn badge(cluster: &Cluster, lang: Lang) -> String {
     render(message, cluster, None, lang)
 }
 
-/// Returns what has happened to the disk and the first pod in a cluster of `zones`, in order.
+/// Returns what has happened to the disk and the pod in a cluster of `zones`, in order.
 #[must_use]
 pub fn milestones(cluster: &Cluster) -> &'static [Label] {
     match cluster.settings.binding {
         _ if cluster.volume().is_none() => &[],
+        _ if cluster.has_just_reused_volume() => &[Label::Scheduled, Label::Started],
         VolumeBindingMode::WaitForFirstConsumer => {
             &[Label::Scheduled, Label::WaitsForDisk, Label::Started]
         }

@@ -124,6 +124,7 @@ impl Statement<Cluster> for Message {
             ForceDoesNotWait => has_old_pods,
             OldPodsMayWrite => has_old_pods && mode != AccessMode::ReadOnlyMany,
             TwoWriters => NODES.into_iter().all(|node| cluster.may_be_used_on(node)),
+            BothWrote | NeverStopped => cluster.is_damaged() && has_old_pods,
             CorruptedAsDrawn | StaysCorrupted => cluster.is_damaged(),
 
             WaitsForDetach => nodes > 0 && waiting.is_some_and(|node| !can_attach(node)),

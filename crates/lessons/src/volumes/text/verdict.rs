@@ -169,6 +169,10 @@ fn explain_state(cluster: &Cluster) -> Explanation {
         return explain_missing_volume(cluster);
     };
     if cluster.has_two_writers() {
+        // Where the node is cut off, the reader has seen its pod write on.
+        if cluster.is_cut_off() {
+            return Explanation::new(Tone::Danger, Message::BothWrote, Message::NeverStopped);
+        }
         return Explanation::new(Tone::Danger, Message::TwoWriters, Message::CorruptedAsDrawn);
     }
     let has_just_attached = cluster
@@ -291,11 +295,10 @@ fn with_most_urgent_reason(cluster: &Cluster, explanation: Explanation) -> Expla
 /// Explains one of the two clusters of [`Scene::Zones`], in a single sentence.
 fn explain_binding_mode(cluster: &Cluster) -> Explanation {
     if cluster.is_used_on(NODE_B) && cluster.rejection().is_none() {
-        let has_waited = cluster.has_just_emitted(|it| matches!(it, Event::Provisioned { .. }));
-        let result = if has_waited {
-            Message::ZoneFollowedPod
-        } else {
+        let result = if cluster.has_just_reused_volume() {
             Message::ZoneHasDisk
+        } else {
+            Message::ZoneFollowedPod
         };
         return Explanation::without_reason(Tone::Success, result);
     }
