@@ -36,7 +36,9 @@ export function defineFigure({ name, style, markup }) {
       // On the server, the initial state goes into the HTML as a declarative shadow root.
       if (typeof document === 'undefined') {
         const innerHTML = `<template shadowrootmode="open">${shadowHtml()}</template>`;
-        return () => h('tsunagu-demo', { lesson: name, ...props, innerHTML });
+        // Vue would write `controls` without its value, as for <video>. HTML ignores the capital.
+        const { controls: Controls, ...others } = props;
+        return () => h('tsunagu-demo', { lesson: name, ...others, Controls, innerHTML });
       }
 
       // After client-side navigation there is no such HTML, so the element is filled before Vue
