@@ -8,7 +8,7 @@ const PHONE = 667;
 /** The maximum height of each figure in pixels, in a 688 px column and on a 375 px screen. */
 export const maxHeights = {
   provision: { wide: 480, narrow: 540 },
-  'attach-mount': { wide: 560, narrow: 620 },
+  'attach-mount': { wide: 600, narrow: PHONE },
   sharing: { wide: 520, narrow: 620 },
   moving: { wide: 560, narrow: PHONE },
   zones: { wide: 560, narrow: PHONE },

@@ -43,6 +43,7 @@ mounts.unshift(
     from: {
       'index.html': plainHtml('volumes'),
       'playground.html': plainHtml('playground'),
+      'chapter.html': plainHtml('chapter/moving'),
       'host.css': read('tests/hosts/plain/host.css'),
     },
     headers: { 'content-security-policy': strictCsp },
@@ -322,3 +323,15 @@ test('the playground runs in a sandboxed cross-origin iframe', {}, async ({ page
   await playground.prompt(frame).pressSequentially('kubectl get pvc\n');
   assert.match(await playground.lastOutput(frame), /Bound/);
 });
+
+for (const url of ['/book/parts/chapter', '/plain/chapter'])
+  for (const javaScriptEnabled of [false, true])
+    test(
+      `controls="chapter" gives the chapter's words and modes: ${url}, scripts ${javaScriptEnabled}`,
+      { url, javaScriptEnabled },
+      async ({ page }) => {
+        const text = await page.locator('[data-figure="moving"]').innerText();
+        assert.match(text, /ノードから外す[^]+「止めて見えなくする」/);
+        assert.equal(await page.locator('label:visible', { hasText: 'ReadOnlyMany' }).count(), 0);
+      },
+    );

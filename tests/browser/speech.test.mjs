@@ -101,7 +101,7 @@ const descriptions = [
   ['moving', 0, /attached to node-a not attached to node-b/],
   ['moving', 5, /unreachable[^]+switch "Cut off" \[checked\]/],
   ['attach-mount', 1, /Controller service received the call ControllerPublishVolume/],
-  ['zones', 2, /scheduled\s+- listitem: waits for its disk\s+- listitem: starts/],
+  ['zones', 2, /node chosen\s+- listitem: waits for its disk\s+- listitem: starts/],
   ['zones', 1, /group "pv-1"\s+- text: in zone-a[^]+node-b in zone-b/],
   ['downtime', 1, /node-a: web-0 → off, still attached\. node-b: until NotReady/],
   ['late-binding', 0, /mounted in warm-1[^]+mounted in warm-2/],

@@ -67,6 +67,7 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ),
     ("the unmount cannot be confirmed", &["web-1 Terminating"]),
     ("The detach waits", &["node-a NotReady", "pv-1 node-a true"]),
+    ("had never stopped", &["node-a NotReady", "Running node-b"]),
     ("node-a responds again", &["node-a Ready"]),
     ("start by themselves", &["1/1 Running", "! Multi-Attach"]),
     (

@@ -47,6 +47,7 @@ pub const CHAPTER: Bundle = Bundle {
     style: concat!(
         include_str!("volumes/volumes.css"),
         include_str!("volumes/services.css"),
+        include_str!("volumes/provision.css"),
         include_str!("volumes/zones.css"),
     ),
 };

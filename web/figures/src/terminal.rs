@@ -199,6 +199,17 @@ mod tests {
     }
 
     #[test]
+    fn a_cut_off_node_stays_not_ready_whatever_happens_on_the_other_node() {
+        use UserAction::{ForceDetach, StartPod, ToggleCutOff, UnmountAll};
+        let mut session = Session::opening(Scene::Moving);
+        for action in [ToggleCutOff, ForceDetach, StartPod(NODE_B), UnmountAll] {
+            session.apply(action);
+            let (_, nodes) = &terminal(&session.permalink()).commands[0];
+            assert!(nodes.contains("NotReady"), "{action:?}: {nodes}");
+        }
+    }
+
+    #[test]
     fn kubectl_has_a_caveat_while_no_load_balancer_is_left() {
         let caveat = |example: outage::Example| during_outage(&example.after_losing("lb-a")).caveat;
         assert_eq!(

@@ -68,7 +68,11 @@ fn expect_cluster(expected: &mut Expected, cluster: &Cluster) {
     }
     for (id, name, side) in [(NODE_A, "node-a", "left"), (NODE_B, "node-b", "right")] {
         let zone = world.node(id).and_then(|node| node.zone.as_ref());
-        let is_here = zone.is_some() && zone == volume.and_then(|volume| volume.zone.as_ref());
+        let is_here = match cluster.scene.has_services() {
+            // The storage is to the right of the Controller service.
+            true => id == NODE_B,
+            false => zone.is_some() && zone == volume.and_then(|volume| volume.zone.as_ref()),
+        };
         let attachment = volume.and_then(|volume| volume.attachment_on(id));
         let unconfirmed = cluster.unconfirmed().iter();
         count(&format!(".volume.{side}"), is_here.into());

@@ -104,10 +104,17 @@ impl Cluster {
             .any(is_match)
     }
 
-    /// Returns whether the reader's last action mounted a volume that it did not have to provision.
-    pub(super) fn has_just_reused_volume(&self) -> bool {
-        self.has_just_emitted(|event| matches!(event, Event::Mounted { .. }))
-            && !self.has_just_emitted(|event| matches!(event, Event::Provisioned { .. }))
+    /// Returns whether the newest pod of [`Scene::Zones`] found its volume provisioned already. The
+    /// first pod does not, nor does any pod that is older than the PVC.
+    pub(super) fn has_reused_volume(&self) -> bool {
+        let rules = self
+            .history
+            .past()
+            .iter()
+            .filter_map(Step::rejection)
+            .map(Rejection::rule);
+        let older_pods = rules.filter(|&rule| rule == Rule::UnknownClaim).count();
+        self.writes.len() > older_pods.max(1)
     }
 
     /// Returns the PV of the figure's PVC, if it has one.
@@ -148,6 +155,12 @@ impl Cluster {
     #[must_use]
     pub fn is_mounted_out_of_reach(&self) -> bool {
         self.is_cut_off() && self.is_used_on(NODE_A)
+    }
+
+    /// Returns whether an unmount was requested that node-a has yet to confirm.
+    #[must_use]
+    pub fn awaits_unmount(&self) -> bool {
+        self.contact == Contact::StopUnanswered && self.is_used_on(NODE_A)
     }
 
     /// Returns whether the reader's last action was an unmount that did not reach node-a.

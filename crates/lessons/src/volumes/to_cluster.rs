@@ -5,7 +5,7 @@
 //! pods that may still be running after a force detach, because Kubernetes no longer knows about
 //! them.
 
-use super::{Class, Cluster, Contact, NODE_A, Scene, latest_claim};
+use super::{Class, Cluster, NODE_A, Scene, latest_claim};
 use alloc::vec::Vec;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
@@ -39,10 +39,15 @@ pub fn convert(figure: &Cluster) -> (World, Vec<Event>) {
         builder.add_claim(&claim.spec, figure.volume());
     }
     if let Some(volume) = figure.volume() {
-        builder.add_attachments(volume);
-        // An attachment without pods would be gone before the cluster noticed the node.
-        if figure.is_cut_off() && volume.attachments.iter().all(|it| !it.pods.is_empty()) {
+        if figure.is_cut_off() && !figure.is_attached_to(NODE_A) {
             builder.cut_off();
+        }
+        builder.add_attachments(volume);
+        if figure.is_mounted_out_of_reach() {
+            builder.cut_off();
+        } else if figure.is_cut_off() {
+            // An attachment without pods would be gone before its node became NotReady.
+            builder.apply(&Command::Disconnect(NODE_A));
         }
     }
     for PodRef { node, pod } in figure.waiting.iter().chain(&implied_pod(figure)) {
@@ -185,7 +190,7 @@ impl ClusterBuilder<'_> {
     fn cut_off(&mut self) {
         self.apply(&Command::Disconnect(NODE_A));
         self.apply(&Command::Advance(NOT_READY_TIME));
-        if self.figure.contact == Contact::StopUnanswered && self.figure.is_used_on(NODE_A) {
+        if self.figure.awaits_unmount() {
             for pod in Vec::from_iter(self.world.pods().map(|(id, _)| id)) {
                 self.apply(&Command::DeletePod(pod));
             }

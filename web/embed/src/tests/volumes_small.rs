@@ -142,7 +142,7 @@ async fn only_wait_for_first_consumer_provisions_where_the_pod_is() {
     assert_eq!(clusters_with(".volume.right"), ["WaitForFirstConsumer"]);
     assert_eq!(clusters_with(".node [data-pod]"), ["WaitForFirstConsumer"]);
     assert_eq!(
-        clusters_with(".milestones .scheduled + .provisioning"),
+        clusters_with(".milestones .node-chosen + .provisioning"),
         ["WaitForFirstConsumer"]
     );
 }

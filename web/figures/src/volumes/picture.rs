@@ -67,9 +67,10 @@ impl Picture<'_> {
             Some(html! { <div {class} aria-hidden="true">{ zone_of(node)?.to_string() }</div> })
         });
         let binding = cluster.settings.binding.as_str();
+        let name = (scene == Scene::Zones).then_some(binding);
         let kind = (scene == Scene::Provision).then(|| cluster.class().kind());
         html! {
-            <div class="stages" data-binding={binding}>
+            <div class="stages" data-binding={binding} role={name.and(Some("group"))} aria-label={name}>
                 if scene == Scene::Full {
                     <StageLabels {lang} />
                 }
@@ -253,7 +254,7 @@ fn milestones(cluster: &Cluster, lang: Lang) -> Html {
             Label::WaitsForDisk => ("provisioning", Some(Shape::Clock)),
             Label::Unschedulable => ("unschedulable", Some(Shape::Cross)),
             Label::Started => ("started", Some(Shape::Check)),
-            _ => ("scheduled", None),
+            _ => ("node-chosen", None),
         };
         html! {
             <li {class}>

@@ -308,6 +308,17 @@ fn a_click_that_takes_something_away_says_so() {
 }
 
 #[test]
+fn only_a_pod_that_is_newer_than_its_disk_does_not_wait_for_it() {
+    let (claim, pod) = (UserAction::CreateClaim, StartPod(NODE_B));
+    let waits = |actions: &[UserAction]| {
+        let state = Session::replay(Scene::Zones, Settings::default(), actions.to_vec());
+        messages::milestones(&state.clusters()[1]).contains(&messages::Label::WaitsForDisk)
+    };
+    assert!(waits(&[claim, pod]) && waits(&[pod, pod, claim, claim]));
+    assert!(!waits(&[claim, pod, pod, claim]) && !waits(&[pod, claim, pod]));
+}
+
+#[test]
 fn a_safe_move_is_reported_once_however_many_pods_have_waited() {
     let reports_move = |state: &Session| said(state).starts_with("pv-1 has moved to node-b");
     for pods in 1..=2 {

@@ -34,7 +34,7 @@ impl InChapter for Label {
             Label::NoClaim => "要求なし",
             Label::NoVolume => "実体なし",
             Label::Class => "Class",
-            Label::Provisioner => "保存の担当",
+            Label::Provisioner => "要求を見張る担当",
             Label::AttachDetachController => "中央のコントローラ",
             Label::ControllerService => "CSI の Controller 側",
             Label::NodeService => "CSI の Node 側",
@@ -56,7 +56,7 @@ impl InChapter for Takeaway {
                 "止まったと確かめられるまで外さないのは、二重書き込みを防ぐためだ。"
             }
             Takeaway::Zones => {
-                "WaitForFirstConsumer は Pod の区画に作るが、最初の Pod は実体を待つ。"
+                "WaitForFirstConsumer なら実体は Pod の区画にできるが、最初の Pod は待たされる。"
             }
             Takeaway::Sharing | Takeaway::Full => return None,
         })

@@ -1,6 +1,6 @@
 //! The hints of the `volumes` lesson, each of which suggests the next click. The hints of
 //! [the chapter's demo](crate::volumes::Scene::Full) use the book chapter's Japanese words. The
-//! others have no term that the chapter says in other words, besides the label of their control.
+//! others have only words that are in both vocabularies, besides the label of their control.
 
 use tsunagu_i18n::texts;
 

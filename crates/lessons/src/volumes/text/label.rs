@@ -35,7 +35,7 @@ texts! {
         CreateClaim: "PVC を作成", "Create the PVC";
         DeleteClaim: "PVC を削除", "Delete the PVC";
         StartPod: "Pod を起動", "Start a pod";
-        StopPods: "Pod を停止", "Stop all";
+        StopPods: "すべて停止", "Stop all";
         CutOff: "通信を遮断", "Cut off";
         Class: "StorageClass", "StorageClass";
 
@@ -57,7 +57,7 @@ texts! {
         // What has happened in a cluster of `zones`, in order.
         Provisioned: "ディスクを作る", "disk created";
         Unschedulable: "Pod を置けない", "pod unschedulable";
-        Scheduled: "Pod を置く", "scheduled";
+        NodeChosen: "ノードを選ぶ", "node chosen";
         WaitsForDisk: "ディスクの作成を待つ", "waits for its disk";
         Started: "起動", "starts";
     }
@@ -84,7 +84,7 @@ pub fn option(setting: Setting, lang: Lang) -> &'static str {
 pub fn button(cluster: &Cluster, action: UserAction, lang: Lang) -> &'static str {
     let label = match action {
         UserAction::UseClass(class) => return class.name(cluster.settings.mode),
-        // The node is only the target of this step, although the button is on it.
+        // The node is only the target of this step, so the button is drawn on the line to it.
         UserAction::Attach(_) if cluster.scene.has_services() => Label::AttachHere,
         UserAction::Attach(_) => Label::Attach,
         UserAction::Mount(_) => Label::Mount,
@@ -104,7 +104,7 @@ pub fn button(cluster: &Cluster, action: UserAction, lang: Lang) -> &'static str
 }
 
 texts! {
-    /// The title of each [`Scene`]. None has a term that the book chapter says in other words.
+    /// The title of each [`Scene`]. Its words are in both vocabularies.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Title {
         Provision: "ディスクを要求する", "Asking for a disk";
@@ -132,7 +132,7 @@ texts! {
             "アンマウントの確認を待つのは、二重書き込みを防ぐためだ。",
             "Waiting for the unmount is what prevents two writers.";
         Zones:
-            "WaitForFirstConsumer は Pod のゾーンに作るが、最初の Pod は作成を待つ。",
+            "WaitForFirstConsumer なら PV は Pod のゾーンにできるが、最初の Pod は待たされる。",
             "WaitForFirstConsumer gets the zone right, but the first pod waits.";
         Full:
             "作る、ノードに繋ぐ、Pod に見せる。「Once」は、繋ぐ段の制限だ。",

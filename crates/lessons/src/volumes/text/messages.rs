@@ -114,7 +114,7 @@ texts! {
             "{nodes} にアタッチ済みなので、{node} にはアタッチできない（Multi-Attach error）。",
             "{node} cannot attach {volume} while {nodes} has it (Multi-Attach error).";
         OneNodeOnly:
-            "2 台のノードが書くとデータが壊れるので、{mode} は 1 台にしか許さない。",
+            "2 台が書くとデータが壊れかねないので、{mode} でアタッチできるノードは 1 台だ。",
             "{mode} allows only one node, since two could corrupt the data.";
         ControllerAttached:
             "Controller サービスが、{volume} を {nodes} にアタッチした。",
@@ -123,7 +123,7 @@ texts! {
             "ストレージに指示するだけなので、ノードの外から行える。",
             "It only instructs the storage, so it need not run on that node.";
         ControllerSeesAll:
-            "許されるのは 1 台だけなので、全ノードを見渡す中央のコントローラーが断った。",
+            "アタッチできるノードは 1 台なので、全ノードを見渡す中央のコントローラーが断った。",
             "Only one node may have it, so the controller that sees all nodes refused.";
 
         // Mounting.
@@ -171,7 +171,7 @@ texts! {
             "{pods} still reaches the disk and keeps writing, but Kubernetes cannot tell.";
         NothingToConfirm:
             "node-a の Pod は停止を確認済みなので、待つ必要はない。",
-            "Its pod is known to have stopped, so there is nothing to wait for.";
+            "The pod on node-a is known to have stopped, so there is nothing to wait for.";
         Unanswered:
             "node-a から応答がなく、アンマウントを確認できない。",
             "node-a does not respond, so the unmount cannot be confirmed.";
@@ -228,7 +228,7 @@ texts! {
             "{binding}：PVC「data」はすでにある。",
             "{binding}: The PVC already exists.";
         ZoneIsFixed:
-            "Immediate：Pod より先に作ったので、{volume} は {zone} に固定された。",
+            "Immediate：Pod より先に作ったので、{volume} はたまたま {zone} にできた。",
             "Immediate: {volume} is fixed in {zone}, before any pod has a node.";
         ZoneIsOpen:
             "WaitForFirstConsumer：Pod を待つので、ゾーンはまだ決まらない。",

@@ -3,7 +3,7 @@
 use super::label::Label;
 use super::messages::Message;
 use super::names::render;
-use crate::volumes::{Cluster, Contact, NODE_A};
+use crate::volumes::{Cluster, NODE_A};
 use alloc::string::String;
 use tsunagu_i18n::Lang;
 use tsunagu_model::names::NodeId;
@@ -44,7 +44,7 @@ pub fn refusal(cluster: &Cluster, rejection: &Rejection, lang: Lang) -> Option<R
 /// Returns the mark of an unmount that node-a has yet to confirm, if there is one.
 #[must_use]
 pub fn unanswered(cluster: &Cluster, lang: Lang) -> Option<Refusal> {
-    (cluster.contact == Contact::StopUnanswered && cluster.is_used_on(NODE_A)).then(|| Refusal {
+    cluster.awaits_unmount().then(|| Refusal {
         node: NODE_A,
         text: render(Message::MarkUnconfirmed, cluster, None, lang),
         is_attach: false,
@@ -69,9 +69,9 @@ pub fn badge(cluster: &Cluster, lang: Lang) -> String {
 pub fn milestones(cluster: &Cluster) -> &'static [Label] {
     match cluster.settings.binding {
         _ if cluster.volume().is_none() => &[],
-        _ if cluster.has_just_reused_volume() => &[Label::Scheduled, Label::Started],
+        _ if cluster.has_reused_volume() => &[Label::NodeChosen, Label::Started],
         VolumeBindingMode::WaitForFirstConsumer => {
-            &[Label::Scheduled, Label::WaitsForDisk, Label::Started]
+            &[Label::NodeChosen, Label::WaitsForDisk, Label::Started]
         }
         VolumeBindingMode::Immediate if cluster.waiting.is_empty() => &[Label::Provisioned],
         VolumeBindingMode::Immediate => &[Label::Provisioned, Label::Unschedulable],

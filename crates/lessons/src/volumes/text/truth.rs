@@ -57,7 +57,7 @@ impl Statement<Cluster> for Message {
             MeansReadOnly => mode == AccessMode::ReadOnlyMany,
             MeansFileShare | ShareSkipsAttach => mode == AccessMode::ReadWriteMany,
             MeansOnePod => mode == AccessMode::ReadWriteOncePod && pods < 2,
-            MeansOneZone | FreeToMove => NODES.into_iter().all(can_attach),
+            MeansOneZone | FreeToMove => NODES.into_iter().all(can_attach) && !cluster.is_cut_off(),
             MeansImmediate => is_immediate && volume.is_some(),
             MeansImmediateInZones | ImmediateFixedZone => is_immediate && has_zone,
             MeansWaiting | NotProvisioned => !is_immediate && volume.is_none(),

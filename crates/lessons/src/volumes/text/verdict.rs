@@ -216,6 +216,7 @@ fn explain_unattached(cluster: &Cluster, volume: &Volume) -> Explanation {
         matches!(event, Event::Detached { .. } | Event::ForceDetached { .. })
     });
     let (result, reason) = match (has_just_detached, &volume.zone) {
+        (true, None) if cluster.is_cut_off() => (Message::Detached, Message::NothingToConfirm),
         (true, None) => (Message::Detached, Message::FreeToMove),
         (true, Some(_)) => (Message::Detached, Message::StaysInZone),
         (false, None) => (Message::Unattached, Message::MountNeedsAttach),
@@ -287,7 +288,10 @@ fn with_most_urgent_reason(cluster: &Cluster, explanation: Explanation) -> Expla
         }
         Message::SharedDespiteOnce | Message::Unconfirmed => explanation,
         _ if may_collide => Explanation::new(Tone::Danger, result, Message::OldPodsMayWrite),
-        _ if is_awaited => Explanation::new(tone, result, Message::WaitsForDetach),
+        // A scene with services has no detach to wait for.
+        _ if is_awaited && !cluster.scene.has_services() => {
+            Explanation::new(tone, result, Message::WaitsForDetach)
+        }
         _ => explanation,
     }
 }
@@ -295,7 +299,7 @@ fn with_most_urgent_reason(cluster: &Cluster, explanation: Explanation) -> Expla
 /// Explains one of the two clusters of [`Scene::Zones`], in a single sentence.
 fn explain_binding_mode(cluster: &Cluster) -> Explanation {
     if cluster.is_used_on(NODE_B) && cluster.rejection().is_none() {
-        let result = if cluster.has_just_reused_volume() {
+        let result = if cluster.has_reused_volume() {
             Message::ZoneHasDisk
         } else {
             Message::ZoneFollowedPod
