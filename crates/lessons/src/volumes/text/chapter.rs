@@ -56,7 +56,7 @@ impl InChapter for Takeaway {
                 "止まったと確かめられるまで外さないのは、二重書き込みを防ぐためだ。"
             }
             Takeaway::Zones => {
-                "WaitForFirstConsumer なら実体は Pod の区画にできるが、最初の Pod は待たされる。"
+                "WaitForFirstConsumer なら実体は Pod の区画に作られるが、最初の Pod は待たされる。"
             }
             Takeaway::Sharing | Takeaway::Full => return None,
         })

@@ -132,7 +132,7 @@ texts! {
             "アンマウントの確認を待つのは、二重書き込みを防ぐためだ。",
             "Waiting for the unmount is what prevents two writers.";
         Zones:
-            "WaitForFirstConsumer なら PV は Pod のゾーンにできるが、最初の Pod は待たされる。",
+            "WaitForFirstConsumer なら PV は Pod のゾーンに作られるが、最初の Pod は待たされる。",
             "WaitForFirstConsumer gets the zone right, but the first pod waits.";
         Full:
             "作る、ノードに繋ぐ、Pod に見せる。「Once」は、繋ぐ段の制限だ。",
