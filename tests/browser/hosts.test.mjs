@@ -328,7 +328,8 @@ for (const url of ['/book/parts/chapter', '/plain/chapter'])
   for (const javaScriptEnabled of [false, true])
     test(
       `controls="chapter" gives the chapter's words and modes: ${url}, scripts ${javaScriptEnabled}`,
-      { url, javaScriptEnabled },
+      // Chromium reports each script that it does not run as blocked.
+      { url, javaScriptEnabled, allowedErrors: javaScriptEnabled ? undefined : /\.js csp$/ },
       async ({ page }) => {
         const text = await page.locator('[data-figure="moving"]').innerText();
         assert.match(text, /ノードから外す[^]+「止めて見えなくする」/);

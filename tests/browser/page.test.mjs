@@ -270,7 +270,7 @@ test(
 );
 
 test('pointing at a term highlights its object', englishPage, async ({ page }) => {
-  const node = volumesFigure(page, '', 'attach-mount').find('[data-node]');
+  const node = volumesFigure(page, '', 'attach-mount').find('[data-node="node-a"]');
   const outline = () => node.evaluate(node => getComputedStyle(node).outlineStyle);
   await page.locator('.prose [data-term="pod"]').first().hover();
   assert.equal(await outline(), 'none');

@@ -46,7 +46,9 @@ async fn a_mount_needs_an_attach() {
     figure.click_action("mount").await;
     assert_eq!(figure.text(".refusal"), "not attached");
     assert_eq!(figure.attributes(".waiting", "data-pod"), ["web-1"]);
-    figure.click_action("attach").await;
+    figure
+        .click("[data-node=node-a] [data-action=attach]")
+        .await;
     assert_eq!(figure.count(".refusal, [data-pod]:not(.waiting)"), 0);
     assert_eq!(figure.text(".central .call"), "ControllerPublishVolume");
     figure.click_action("mount").await;
