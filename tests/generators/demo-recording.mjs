@@ -30,7 +30,7 @@ const [frames, playgroundFrames] = [[], []];
 const server = await serve(mounts);
 const browser = await launch();
 try {
-  const page = await browser.newPage({ viewport: { width: 704, height: 546 } });
+  const page = await browser.newPage({ viewport: { width: 704, height: 590 } });
   const figure = '<tsunagu-demo lesson="volumes" lang="en"></tsunagu-demo>';
   await page.goto(server.url + host('recording.html', figure + pointer));
   await ready(page);
