@@ -8,7 +8,8 @@ pub(crate) use picture::orders;
 
 use crate::figure::motion::Cue;
 use crate::figure::{
-    Clock, Context, Figure, FigureProps, Hint, State, View, figure, frame, verdict_props,
+    Clock, Context, Figure, FigureProps, Hint, SettingChoices, SettingOption, State, View, figure,
+    frame, verdict_props,
 };
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
@@ -19,7 +20,6 @@ use tsunagu_lessons::rollout::{
 };
 use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_printer::multi_attach_message;
-use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -258,23 +258,17 @@ impl State for Rollout {
 }
 
 fn setup_choice(current: Setup, context: &Context<Click>) -> Html {
-    let options = Setup::ALL.map(|setup| ChoiceOption {
-        value: setup.as_str().into(),
+    let options = Setup::ALL.map(|setup| SettingOption {
+        value: setup.as_str(),
         label: messages::setup(setup, context.lang).into(),
+        result: Click::Choose(setup),
     });
-    let next = Setup::ALL
-        .into_iter()
-        .position(|setup| context.next == Some(Click::Choose(setup)));
-    html! {
-        <Choice
-            control="setup"
-            legend={Label::Setup.text(context.lang)}
-            options={options.to_vec()}
-            chosen={current as usize}
-            onchoose={context.on_click.reform(|index: usize| Click::Choose(Setup::ALL[index]))}
-            suggested={next}
-        />
-    }
+    let choices = SettingChoices {
+        current: Click::Choose(current),
+        suggested: context.next,
+        onchoose: &context.on_click,
+    };
+    choices.render("setup", Label::Setup.text(context.lang), options.into())
 }
 
 #[cfg(test)]

@@ -31,22 +31,22 @@ pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
     let SettingsProps { lang, outage, .. } = *props;
     let failures = Failure::ALL.map(|failure| SettingOption {
         value: failure.as_str(),
-        label: messages::failure_label(failure).text(lang),
-        settings: Outage { failure, ..outage },
+        label: messages::failure_label(failure).text(lang).into(),
+        result: Outage { failure, ..outage },
     });
     let volumes = [false, true].map(|shared| {
         let outage = Outage { shared, ..outage };
         let mode = access_mode(outage).as_str();
         SettingOption {
             value: mode,
-            label: mode,
-            settings: outage,
+            label: mode.into(),
+            result: outage,
         }
     });
     let workloads = Workload::ALL.map(|workload| SettingOption {
         value: workload.as_str(),
-        label: workload.as_str(),
-        settings: Outage { workload, ..outage },
+        label: workload.as_str().into(),
+        result: Outage { workload, ..outage },
     });
 
     let choices = SettingChoices {

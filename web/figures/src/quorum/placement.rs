@@ -3,14 +3,15 @@
 use super::diagram::Group;
 use super::picture::{Badge, Picture, domain_name, member_name};
 use super::votes::VoteBar;
-use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_props};
+use crate::figure::{
+    Context, Figure, Hint, SettingChoices, SettingOption, State, View, figure, verdict_props,
+};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::MemberStatus;
 use tsunagu_lessons::quorum::placement::{Finding, FourthMember, Host, Layout, SLUG};
 use tsunagu_lessons::quorum::text::placement::{self as messages, Discovery, HintText, Label};
 use tsunagu_model::quorum::{DomainId, Domains, MemberId, Numbered, World};
-use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -181,28 +182,17 @@ struct Parts<'a> {
 
 impl Parts<'_> {
     fn fourth_member_choice(&self) -> Html {
-        let legend = Label::Fourth.text(self.lang);
-        let options = FourthMember::ALL.map(|fourth| ChoiceOption {
-            value: fourth.as_str().into(),
+        let options = FourthMember::ALL.map(|fourth| SettingOption {
+            value: fourth.as_str(),
             label: messages::fourth(fourth, self.lang).into(),
+            result: Click::SetFourth(fourth),
         });
-        let next = FourthMember::ALL
-            .iter()
-            .position(|&fourth| self.next == Some(Click::SetFourth(fourth)));
-        let choose = |index: usize| Click::SetFourth(FourthMember::ALL[index]);
-        html! {
-            <div class="fourth">
-                <span aria-hidden="true">{ legend }</span>
-                <Choice
-                    control="fourth"
-                    {legend}
-                    options={options.to_vec()}
-                    chosen={self.layout.fourth() as usize}
-                    suggested={next}
-                    onchoose={self.dispatch.reform(choose)}
-                />
-            </div>
-        }
+        let choices = SettingChoices {
+            current: Click::SetFourth(self.layout.fourth()),
+            suggested: self.next,
+            onchoose: self.dispatch,
+        };
+        choices.render_labeled("fourth", Label::Fourth.text(self.lang), options.into())
     }
 
     fn site(&self, group: &Group) -> Html {

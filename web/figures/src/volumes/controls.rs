@@ -1,11 +1,11 @@
 //! The controls for the reader's actions.
 
 use super::Click;
-use crate::figure::Context;
+use crate::figure::{Context, SettingChoices, SettingOption};
 use tsunagu_lessons::volumes::text::{self as messages, Label};
 use tsunagu_lessons::volumes::{Class, Cluster, UserAction};
 use tsunagu_model::names::NodeId;
-use tsunagu_ui::components::{Button, Choice, ChoiceOption, Switch};
+use tsunagu_ui::components::{Button, Switch};
 use tsunagu_ui::with_word_breaks;
 use yew::prelude::*;
 
@@ -51,25 +51,19 @@ pub(super) fn class_choice(cluster: &Cluster, context: &Context<Click>) -> Html 
     let click = |class| Click::Do(UserAction::UseClass(class));
     let options = Class::ALL.map(|class| {
         let name = class.name(cluster.settings.mode);
-        ChoiceOption {
-            value: name.into(),
+        SettingOption {
+            value: name,
             label: format!("{name} ({})", class.kind()).into(),
+            result: click(class),
         }
     });
+    let choices = SettingChoices {
+        current: click(cluster.next_class),
+        suggested: context.next,
+        onchoose: &context.on_click,
+    };
     let legend = messages::label(Label::Class, cluster, context.lang);
-    html! {
-        <div class="class-choice">
-            <span aria-hidden="true">{ legend }</span>
-            <Choice
-                control="class"
-                {legend}
-                options={Vec::from(options)}
-                chosen={cluster.next_class as usize}
-                suggested={Class::ALL.iter().position(|&class| context.next == Some(click(class)))}
-                onchoose={context.on_click.reform(move |index: usize| click(Class::ALL[index]))}
-            />
-        </div>
-    }
+    choices.render_labeled("class", legend, options.into())
 }
 
 #[derive(PartialEq, Properties)]

@@ -27,8 +27,8 @@ pub(super) fn SettingsPanel(props: &SettingsPanelProps) -> Html {
     let choice = |control, legend: Label, current, options: &[Setting]| {
         let options = options.iter().map(|&setting| SettingOption {
             value: setting.as_str(),
-            label: messages::option(setting, lang),
-            settings: Click::Choose(setting),
+            label: messages::option(setting, lang).into(),
+            result: Click::Choose(setting),
         });
         let choices = SettingChoices {
             current: Click::Choose(current),
