@@ -199,13 +199,24 @@ mod tests {
     }
 
     #[test]
-    fn a_cut_off_node_stays_not_ready_whatever_happens_on_the_other_node() {
-        use UserAction::{ForceDetach, StartPod, ToggleCutOff, UnmountAll};
-        let mut session = Session::opening(Scene::Moving);
-        for action in [ToggleCutOff, ForceDetach, StartPod(NODE_B), UnmountAll] {
-            session.apply(action);
-            let (_, nodes) = &terminal(&session.permalink()).commands[0];
-            assert!(nodes.contains("NotReady"), "{action:?}: {nodes}");
+    fn a_cut_off_node_stays_not_ready_whatever_happens_to_the_volume() {
+        use UserAction::{Detach, ForceDetach, StartPod, ToggleCutOff, UnmountAll};
+        let start = StartPod(NODE_B);
+        for actions in [
+            [ToggleCutOff, ForceDetach, start, UnmountAll],
+            [UnmountAll, ToggleCutOff, start, Detach],
+        ] {
+            let mut session = Session::opening(Scene::Moving);
+            for action in actions {
+                session.apply(action);
+                let (_, nodes) = &terminal(&session.permalink()).commands[0];
+                let is_cut_off = session.cluster().is_cut_off();
+                assert_eq!(
+                    nodes.contains("NotReady"),
+                    is_cut_off,
+                    "{action:?}: {nodes}"
+                );
+            }
         }
     }
 

@@ -17,7 +17,7 @@ use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{self, PodRef, Volume};
 
-/// Long enough for the cluster to become stable.
+/// Long enough for the cluster to become stable, but too short for an eviction.
 const SETTLE_TIME: Millis = Millis::minutes(5);
 /// Long enough for the scheduler and the attach/detach controller to emit their first events, but
 /// too short for an attach or a detach to complete.
@@ -38,16 +38,14 @@ pub fn convert(figure: &Cluster) -> (World, Vec<Event>) {
     if let Some(claim) = claim.filter(|claim| claim.phase.exists()) {
         builder.add_claim(&claim.spec, figure.volume());
     }
+    let mut stand_in = None;
     if let Some(volume) = figure.volume() {
-        if figure.is_cut_off() && !figure.is_attached_to(NODE_A) {
-            builder.cut_off();
+        if figure.is_cut_off() && !figure.is_used_on(NODE_A) {
+            stand_in = builder.cut_off_without_pods();
         }
         builder.add_attachments(volume);
         if figure.is_mounted_out_of_reach() {
             builder.cut_off();
-        } else if figure.is_cut_off() {
-            // An attachment without pods would be gone before its node became NotReady.
-            builder.apply(&Command::Disconnect(NODE_A));
         }
     }
     for PodRef { node, pod } in figure.waiting.iter().chain(&implied_pod(figure)) {
@@ -64,6 +62,9 @@ pub fn convert(figure: &Cluster) -> (World, Vec<Event>) {
         }
     }
     builder.apply(&Command::Advance(FIRST_EVENTS_TIME));
+    if let Some(pod) = stand_in {
+        builder.apply(&Command::ForceDeletePod(pod));
+    }
     (builder.world, builder.events)
 }
 
@@ -95,11 +96,11 @@ fn empty_cluster(figure: &Cluster) -> World {
         attach_required: figure.settings.mode != volume::AccessMode::ReadWriteMany,
         ..CsiDriver::disk(driver_name(figure))
     };
-    let class = &initial_state.classes()[figure.class() as usize];
+    let class = Name::new_unchecked(figure.class().name(figure.settings.mode));
     let class = StorageClass {
-        binding_mode: class.binding_mode,
-        reclaim_policy: class.reclaim_policy,
-        ..StorageClass::new(class.name.clone(), driver.name.clone())
+        binding_mode: figure.settings.binding,
+        reclaim_policy: figure.settings.reclaim,
+        ..StorageClass::new(class, driver.name.clone())
     };
     let node = |node: &volume::Node| NodeSpec {
         zone: node.zone.clone(),
@@ -161,7 +162,7 @@ impl ClusterBuilder<'_> {
 
     /// Starts the volume's pods. A cluster attaches a volume only for a pod. To reproduce an
     /// attachment without pods, this runs a temporary pod on the node, and stops the clock between
-    /// the pod's removal and the detach. A node with a waiting pod needs no temporary pod.
+    /// the pod's removal and the detach. A node with a waiting pod or a stand-in needs no such pod.
     fn add_attachments(&mut self, volume: &Volume) {
         let mut temporary = Vec::new();
         for attachment in &volume.attachments {
@@ -173,7 +174,8 @@ impl ClusterBuilder<'_> {
                 .waiting
                 .iter()
                 .any(|it| it.node == attachment.node);
-            if attachment.pods.is_empty() && !is_awaited {
+            let has_stand_in = attachment.node == NODE_A && self.figure.is_cut_off();
+            if attachment.pods.is_empty() && !is_awaited && !has_stand_in {
                 let name = Name::numbered("old-", attachment.node.index() + 1);
                 temporary.extend(self.add_pod(attachment.node, name));
             }
@@ -197,6 +199,15 @@ impl ClusterBuilder<'_> {
         }
     }
 
+    /// Cuts node-a off after its pod has stopped. Kubernetes would detach the volume long before
+    /// the node became NotReady, so a stand-in for that pod keeps it attached, and is returned. The
+    /// kubelet never sees the stand-in, so the detach begins as soon as that is deleted.
+    fn cut_off_without_pods(&mut self) -> Option<PodId> {
+        self.apply(&Command::Disconnect(NODE_A));
+        let is_attached = self.figure.is_attached_to(NODE_A);
+        is_attached.then(|| self.add_pod(NODE_A, Name::numbered("web-", 1)))?
+    }
+
     fn advance_until(&mut self, is_done: impl Fn(&World) -> bool) {
         let deadline = self.world.now() + SETTLE_TIME;
         while self.world.now() < deadline && !is_done(&self.world) {
@@ -214,5 +225,27 @@ impl ClusterBuilder<'_> {
             ..PodSpec::new(name, [Name::new_unchecked("data")].into())
         }));
         self.world.pods().last().map(|(id, _)| id)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::volumes::UserAction::{StartPod, ToggleCutOff, UnmountAll};
+    use crate::volumes::{NODE_B, Session, Settings};
+    use tsunagu_model::cluster::PodPhase;
+
+    #[test]
+    fn the_detach_from_a_cut_off_node_waits_only_if_the_unmount_is_unconfirmed() {
+        let runs_on_node_b = |[first, second]: [_; 2]| {
+            let actions = [first, second, StartPod(NODE_B)];
+            let session = Session::replay(Scene::Moving, Settings::default(), actions);
+            let (mut world, _) = convert(session.cluster());
+            world.apply(&Command::Advance(Millis::minutes(1))).unwrap();
+            let (_, newest) = world.pods().last().unwrap();
+            newest.phase == PodPhase::Running
+        };
+        assert!(runs_on_node_b([UnmountAll, ToggleCutOff]));
+        assert!(!runs_on_node_b([ToggleCutOff, UnmountAll]));
     }
 }
