@@ -67,6 +67,13 @@ impl Cluster {
         calls
     }
 
+    /// Returns the name of the last of the [calls](Self::calls) that went to a service.
+    #[must_use]
+    pub fn last_call_to(&self, service: Service) -> Option<&'static str> {
+        let call = self.calls().into_iter().rfind(|it| it.service == service);
+        call.map(|it| it.name)
+    }
+
     /// Returns the service that was not called, because the component that calls it rejected the
     /// reader's last attach or mount.
     #[must_use]

@@ -55,6 +55,8 @@ pub struct Cluster {
     pub(super) has_chapter_words: bool,
     /// The number of pods that have been created, so that no name is used twice.
     created: usize,
+    /// How many of those pods were created before the PV was provisioned.
+    created_before_volume: usize,
     /// What the reader did last. A permalink does not record which setting was changed last.
     pub(super) last_change: Option<Change>,
     /// The index of the first step of the reader's last action.
@@ -77,6 +79,7 @@ impl Cluster {
             contact: Contact::Responding,
             has_chapter_words: scene == Scene::Full,
             created: 0,
+            created_before_volume: 0,
             last_change: None,
             first_new_step: 0,
         };
@@ -104,17 +107,10 @@ impl Cluster {
             .any(is_match)
     }
 
-    /// Returns whether the newest pod of [`Scene::Zones`] found its volume provisioned already. The
-    /// first pod does not, nor does any pod that is older than the PVC.
+    /// Returns whether the newest pod of [`Scene::Zones`] has started on a volume that is older than
+    /// the pod.
     pub(super) fn has_reused_volume(&self) -> bool {
-        let rules = self
-            .history
-            .past()
-            .iter()
-            .filter_map(Step::rejection)
-            .map(Rejection::rule);
-        let older_pods = rules.filter(|&rule| rule == Rule::UnknownClaim).count();
-        self.writes.len() > older_pods.max(1)
+        self.is_used_on(NODE_B) && self.created > self.created_before_volume
     }
 
     /// Returns the PV of the figure's PVC, if it has one.
@@ -128,14 +124,14 @@ impl Cluster {
     #[must_use]
     pub fn class(&self) -> Class {
         let volume = self.volume();
-        volume.map_or(self.next_class, |it| Class::ALL[it.class.index()])
+        volume.map_or(self.next_class, |it| Class::from_id(it.class))
     }
 
     /// Returns whether a PVC has ever named this StorageClass.
     #[must_use]
     pub fn has_used(&self, used: Class) -> bool {
         self.history.events().any(|event| {
-            matches!(event, Event::ClaimCreated { class, .. } if Class::ALL[class.index()] == used)
+            matches!(event, Event::ClaimCreated { class, .. } if Class::from_id(*class) == used)
         })
     }
 
@@ -183,11 +179,16 @@ impl Cluster {
             .is_some_and(|volume| volume.attachment_on(node).is_some())
     }
 
+    /// Returns the pods on this node that mount the volume.
+    fn pods_on(&self, node: NodeId) -> &[Name] {
+        let attachment = self.volume().and_then(|volume| volume.attachment_on(node));
+        attachment.map_or(&[], |it| &it.pods)
+    }
+
     /// Returns whether a pod on this node mounts the volume.
     #[must_use]
     pub fn is_used_on(&self, node: NodeId) -> bool {
-        let attachment = self.volume().and_then(|volume| volume.attachment_on(node));
-        attachment.is_some_and(|it| !it.pods.is_empty())
+        !self.pods_on(node).is_empty()
     }
 
     /// Returns the unconfirmed pods, which may still be running after a force detach.

@@ -5,8 +5,8 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
-    AccessMode, ClaimId, ClaimSpec, Command, InitialState, Node, ReclaimPolicy, StorageClass,
-    VolumeBindingMode, World,
+    AccessMode, ClaimId, ClaimSpec, ClassId, Command, InitialState, Node, ReclaimPolicy,
+    StorageClass, VolumeBindingMode, World,
 };
 use tsunagu_model::{Start, Timeline};
 
@@ -86,6 +86,11 @@ pub enum Class {
 impl Class {
     /// Both classes, in the order of the cluster's initial state.
     pub const ALL: [Class; 2] = [Class::Usual, Class::Fast];
+
+    /// Returns the class with this ID.
+    pub(super) const fn from_id(id: ClassId) -> Class {
+        Class::ALL[id.index()]
+    }
 
     /// Returns the name of the StorageClass. The usual class is named after its driver: `nfs` for
     /// ReadWriteMany, which a block disk does not support, and otherwise `disk`.

@@ -33,11 +33,7 @@ pub(super) fn on_node(cluster: &Cluster, node: NodeId, lang: Lang) -> Html {
 
 /// Renders a service, its caller, and the last call that the reader's last action made to it.
 fn with_caller(cluster: &Cluster, service: Service, caller: Option<Label>, lang: Lang) -> Html {
-    let calls = cluster.calls();
-    let call = calls
-        .iter()
-        .rfind(|it| it.service == service)
-        .map(|it| it.name);
+    let call = cluster.last_call_to(service);
     let name = match service {
         Service::Controller => Label::ControllerService,
         Service::Node(_) => Label::NodeService,

@@ -53,7 +53,7 @@ impl Cluster {
             }
             UserAction::StopPods(node) => {
                 self.waiting.retain(|pod| pod.node != node);
-                self.unmount(node, self.pods_on(node));
+                self.unmount(node, self.pods_on(node).to_vec());
                 let node = Some(node);
                 Command::Detach { claim, node }
             }
@@ -73,7 +73,7 @@ impl Cluster {
     /// Leaves node-a out of reach. Its pods write another line, which shows that they still run.
     fn lose_contact(&mut self, contact: Contact) {
         self.contact = contact;
-        let pods = self.pods_on(NODE_A);
+        let pods = self.pods_on(NODE_A).to_vec();
         self.writes.extend(pods.into_iter().map(|pod| (pod, None)));
     }
 
@@ -82,7 +82,7 @@ impl Cluster {
         let unconfirmed = self.unconfirmed().iter().filter(|it| it.node == NODE_A);
         let mut pods = Vec::from_iter(unconfirmed.map(|it| it.pod.clone()));
         if self.contact == Contact::StopUnanswered {
-            pods.extend(self.pods_on(NODE_A));
+            pods.extend_from_slice(self.pods_on(NODE_A));
         }
         self.contact = Contact::Responding;
         self.unmount(NODE_A, pods);
@@ -95,23 +95,19 @@ impl Cluster {
         }
     }
 
-    /// Returns the pods on a node that mount the volume.
-    fn pods_on(&self, node: NodeId) -> Vec<Name> {
-        let attachment = self.volume().and_then(|volume| volume.attachment_on(node));
-        attachment.map(|it| it.pods.clone()).unwrap_or_default()
-    }
-
     /// Applies a command, and returns whether it was accepted.
     fn execute(&mut self, command: Command) -> bool {
         let step = self.history.apply(command);
         let is_accepted = step.outcome.is_ok();
-        let mounted = step.events().iter().find_map(|event| match event {
-            Event::Mounted { pod, .. } => Some(pod.clone()),
-            _ => None,
-        });
-        if let Some(pod) = mounted {
-            let rival = self.volume().and_then(|it| it.rival_writers().next());
-            self.writes.push((pod, rival.map(|it| it.pod.clone())));
+        for event in step.events().to_vec() {
+            match event {
+                Event::Provisioned { .. } => self.created_before_volume = self.created,
+                Event::Mounted { pod, .. } => {
+                    let rival = self.volume().and_then(|it| it.rival_writers().next());
+                    self.writes.push((pod, rival.map(|it| it.pod.clone())));
+                }
+                _ => {}
+            }
         }
         is_accepted
     }
