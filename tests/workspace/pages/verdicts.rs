@@ -65,6 +65,12 @@ const CLAIMS: &[(&str, &[&str])] = &[
         "keeps writing, but",
         &["node-a NotReady", "pv-1 node-a true"],
     ),
+    ("has stopped responding to", &["node-a NotReady"]),
+    (
+        "known to have stopped",
+        &["node-a NotReady", "! web-1 node-a"],
+    ),
+    ("only pods there can mount", &["pv-1 node-b true"]),
     ("the unmount cannot be confirmed", &["web-1 Terminating"]),
     ("The detach waits", &["node-a NotReady", "pv-1 node-a true"]),
     ("had never stopped", &["node-a NotReady", "Running node-b"]),

@@ -319,6 +319,30 @@ fn only_a_pod_that_is_newer_than_its_disk_does_not_wait_for_it() {
 }
 
 #[test]
+fn a_mount_on_the_other_node_is_refused_because_mounting_is_local() {
+    let actions = [Attach(NODE_B), Mount(NODE_A)];
+    let state = Session::replay(Scene::AttachMount, Settings::default(), actions);
+    assert!(said(&state).ends_with("It is attached to node-b, so only pods there can mount it."));
+}
+
+#[test]
+fn an_unmount_after_a_force_detach_does_not_speak_for_the_old_pod() {
+    let actions = [ForceDetach, StartPod(NODE_B), UnmountAll];
+    for first in [None, Some(UserAction::ToggleCutOff)] {
+        let actions = first.into_iter().chain(actions);
+        let text = said(&Session::replay(
+            Scene::Moving,
+            Settings::default(),
+            actions,
+        ));
+        assert!(
+            text.contains("unmounted on node-b, but web-1 may still have it mounted"),
+            "{text}"
+        );
+    }
+}
+
+#[test]
 fn a_safe_move_is_reported_once_however_many_pods_have_waited() {
     let reports_move = |state: &Session| said(state).starts_with("pv-1 has moved to node-b");
     for pods in 1..=2 {

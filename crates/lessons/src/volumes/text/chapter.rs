@@ -111,6 +111,7 @@ impl InChapter for Message {
                 "二重書き込みによる破損を防ぐため、{mode} で繋げるのは 1 台だけだ。"
             }
             Message::NotAttachedHere => "{node} に繋がっていないので、Pod に見せられない。",
+            Message::MountsWhereAttached => "見せられるのは、繋いだ先の {nodes} の Pod だけだ。",
             Message::Used => "{pod_nodes} の {pods} から、{volume} が見えている。",
             Message::StillAttached => {
                 "Pod から見えなくしたが、{volume} は {nodes} に繋がったままだ。"
@@ -124,6 +125,9 @@ impl InChapter for Message {
                 "実体は外れたが、{old_nodes} の {old_pods} はまだ使っているかもしれない。"
             }
             Message::ForceDoesNotWait => "応答を待たずに外すと、Pod が止まったかを確かめられない。",
+            Message::PartlyUnmounted => {
+                "{nodes} では見えなくしたが、{old_pods} からはまだ見えているかもしれない。"
+            }
             Message::MarkNotAttached => "繋がっていない",
             Message::MarkStillMounted => "まだ見えている",
             _ => return None,

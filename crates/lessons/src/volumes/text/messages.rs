@@ -136,6 +136,9 @@ texts! {
         NotAttachedHere:
             "{node} にアタッチされていないので、マウントできない。",
             "No pod on {node} can mount {volume}: it is not attached there.";
+        MountsWhereAttached:
+            "マウントできるのは、アタッチ先の {nodes} の Pod だけだ。",
+            "It is attached to {nodes}, so only pods there can mount it.";
         Used: "{pod_nodes} の {pods} が、{volume} を使っている。", "{pods} on {pod_nodes} uses {volume}.";
         HasWritten: "Pod がファイルに 1 行書き込んだ。", "The pod has written an order to the file.";
         Shared:
@@ -196,6 +199,9 @@ texts! {
         OldPodsMayWrite:
             "{old_nodes} の {old_pods} も、まだ書いているかもしれない。",
             "{old_pods} on {old_nodes} may still be writing to it.";
+        PartlyUnmounted:
+            "{nodes} ではアンマウントしたが、{old_pods} はマウントしたままかもしれない。",
+            "{volume} was unmounted on {nodes}, but {old_pods} may still have it mounted.";
         TwoWriters: "2 台のノードが {volume} に書いているかもしれない。", "Two nodes may be writing to {volume}.";
         CorruptedAsDrawn:
             "{old_nodes} の Pod が止まっていなければ、図のようにファイルが壊れる。",

@@ -34,7 +34,7 @@ impl Statement<Cluster> for Message {
         let rejected = cluster.rejected_node();
         let waiting = cluster.waiting.first().map(|pod| pod.node);
         let just = |is_match| cluster.has_just_emitted(is_match);
-        let has_called = |service| cluster.calls().iter().any(|call| call.service == service);
+        let has_called = |service| cluster.last_call_to(service).is_some();
         match self {
             NoClaim | ZoneHasNoClaim => !has_claim(cluster),
             DiskNeedsClaim | NothingToDelete => !has_claim(cluster) && disks(cluster) == 0,
@@ -90,6 +90,7 @@ impl Statement<Cluster> for Message {
             OneNodeOnly => nodes == 1 && !mode.is_multi_attach_allowed(),
 
             NotAttachedHere => rejected.is_some_and(|node| !cluster.is_attached_to(node)),
+            MountsWhereAttached => nodes == 1 && rejected.is_some() && pods == 0,
             Used | NodeMounted => pods == 1,
             MountIsLocal => has_called(Service::Node(NODE_A)) && cluster.is_used_on(NODE_A),
             HasWritten => pods == 1 && mode != AccessMode::ReadOnlyMany,
@@ -123,6 +124,7 @@ impl Statement<Cluster> for Message {
             Unconfirmed => nodes == 0 && has_old_pods,
             ForceDoesNotWait => has_old_pods,
             OldPodsMayWrite => has_old_pods && mode != AccessMode::ReadOnlyMany,
+            PartlyUnmounted => has_old_pods && StillAttached.is_true(cluster),
             TwoWriters => NODES.into_iter().all(|node| cluster.may_be_used_on(node)),
             BothWrote | NeverStopped => cluster.is_damaged() && has_old_pods,
             CorruptedAsDrawn | StaysCorrupted => cluster.is_damaged(),

@@ -133,7 +133,11 @@ fn explain_contact(cluster: &Cluster) -> Explanation {
 fn explain_rejection(cluster: &Cluster, rejection: &Rejection) -> Explanation {
     let (result, reason) = match cluster.root_cause(rejection) {
         Rule::AttachedElsewhere if rejection.rule() == Rule::NotAttachedToNode => {
-            (Message::NotAttachedHere, Message::OneNodeOnly)
+            if cluster.scene.has_services() {
+                (Message::NotAttachedHere, Message::MountsWhereAttached)
+            } else {
+                (Message::NotAttachedHere, Message::OneNodeOnly)
+            }
         }
         Rule::AttachedElsewhere if cluster.scene.has_services() => {
             (Message::AttachedElsewhere, Message::ControllerSeesAll)
@@ -239,7 +243,12 @@ fn explain_attached(cluster: &Cluster, volume: &Volume) -> Explanation {
         return Explanation::new(Tone::Success, result, reason);
     }
     if cluster.has_just_emitted(|event| matches!(event, Event::Unmounted { .. })) {
-        return Explanation::plain(Message::StillAttached, Message::DetachIsSeparate);
+        let result = if cluster.scene == Scene::Moving && !volume.unconfirmed.is_empty() {
+            Message::PartlyUnmounted
+        } else {
+            Message::StillAttached
+        };
+        return Explanation::plain(result, Message::DetachIsSeparate);
     }
     let reason = if volume.attachments.len() > 1 || !volume.unconfirmed.is_empty() {
         meaning_of_mode(volume.mode)
