@@ -15,6 +15,7 @@
 //! click, one after another.
 
 mod announcement;
+mod choices;
 pub(crate) mod clock;
 mod demo;
 mod drag;
@@ -26,18 +27,17 @@ mod hint;
 pub mod motion;
 mod player;
 mod progress;
-mod settings;
 mod state;
 #[cfg(test)]
 pub(crate) mod testing;
 
+pub(crate) use choices::{Alternative, Choices};
 pub(crate) use clock::Clock;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use demo::Demo;
 pub(crate) use drag::NewPod;
 pub(crate) use frame::{failure_props, frame, screen, verdict_props};
 pub(crate) use hint::Hint;
-pub(crate) use settings::{SettingChoices, SettingOption};
 #[cfg(test)]
 pub(crate) use state::{Action, Playback, Tool};
 pub(crate) use state::{Context, State, View};

@@ -8,8 +8,8 @@ pub(crate) use picture::orders;
 
 use crate::figure::motion::Cue;
 use crate::figure::{
-    Clock, Context, Figure, FigureProps, Hint, SettingChoices, SettingOption, State, View, figure,
-    frame, verdict_props,
+    Alternative, Choices, Clock, Context, Figure, FigureProps, Hint, State, View, figure, frame,
+    verdict_props,
 };
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
@@ -258,12 +258,12 @@ impl State for Rollout {
 }
 
 fn setup_choice(current: Setup, context: &Context<Click>) -> Html {
-    let options = Setup::ALL.map(|setup| SettingOption {
-        value: setup.as_str(),
+    let options = Setup::ALL.map(|setup| Alternative {
+        name: setup.as_str(),
         label: messages::setup(setup, context.lang).into(),
-        result: Click::Choose(setup),
+        value: Click::Choose(setup),
     });
-    let choices = SettingChoices {
+    let choices = Choices {
         current: Click::Choose(current),
         suggested: context.next,
         onchoose: &context.on_click,

@@ -1,6 +1,6 @@
 //! The controls for the time of the fix, the kind of failure, the volume and the workload.
 
-use crate::figure::{SettingChoices, SettingOption};
+use crate::figure::{Alternative, Choices};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::node_failure::text::{self as messages, Label};
 use tsunagu_lessons::node_failure::{MAX_FIX_DELAY_MINUTES, fix_delay};
@@ -29,27 +29,27 @@ pub(super) struct SettingsProps {
 #[component]
 pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
     let SettingsProps { lang, outage, .. } = *props;
-    let failures = Failure::ALL.map(|failure| SettingOption {
-        value: failure.as_str(),
+    let failures = Failure::ALL.map(|failure| Alternative {
+        name: failure.as_str(),
         label: messages::failure_label(failure).text(lang).into(),
-        result: Outage { failure, ..outage },
+        value: Outage { failure, ..outage },
     });
     let volumes = [false, true].map(|shared| {
         let outage = Outage { shared, ..outage };
         let mode = access_mode(outage).as_str();
-        SettingOption {
-            value: mode,
+        Alternative {
+            name: mode,
             label: mode.into(),
-            result: outage,
+            value: outage,
         }
     });
-    let workloads = Workload::ALL.map(|workload| SettingOption {
-        value: workload.as_str(),
+    let workloads = Workload::ALL.map(|workload| Alternative {
+        name: workload.as_str(),
         label: workload.as_str().into(),
-        result: Outage { workload, ..outage },
+        value: Outage { workload, ..outage },
     });
 
-    let choices = SettingChoices {
+    let choices = Choices {
         current: outage,
         suggested: props.next,
         onchoose: &props.onselect,

@@ -4,7 +4,7 @@ use super::diagram::Group;
 use super::picture::{Badge, Picture, domain_name, member_name};
 use super::votes::VoteBar;
 use crate::figure::{
-    Context, Figure, Hint, SettingChoices, SettingOption, State, View, figure, verdict_props,
+    Alternative, Choices, Context, Figure, Hint, State, View, figure, verdict_props,
 };
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
@@ -182,12 +182,12 @@ struct Parts<'a> {
 
 impl Parts<'_> {
     fn fourth_member_choice(&self) -> Html {
-        let options = FourthMember::ALL.map(|fourth| SettingOption {
-            value: fourth.as_str(),
+        let options = FourthMember::ALL.map(|fourth| Alternative {
+            name: fourth.as_str(),
             label: messages::fourth(fourth, self.lang).into(),
-            result: Click::SetFourth(fourth),
+            value: Click::SetFourth(fourth),
         });
-        let choices = SettingChoices {
+        let choices = Choices {
             current: Click::SetFourth(self.layout.fourth()),
             suggested: self.next,
             onchoose: self.dispatch,

@@ -1,7 +1,7 @@
 //! The controls for the reader's actions.
 
 use super::Click;
-use crate::figure::{Context, SettingChoices, SettingOption};
+use crate::figure::{Alternative, Choices, Context};
 use tsunagu_lessons::volumes::text::{self as messages, Label};
 use tsunagu_lessons::volumes::{Class, Cluster, UserAction};
 use tsunagu_model::names::NodeId;
@@ -51,13 +51,13 @@ pub(super) fn class_choice(cluster: &Cluster, context: &Context<Click>) -> Html 
     let click = |class| Click::Do(UserAction::UseClass(class));
     let options = Class::ALL.map(|class| {
         let name = class.name(cluster.settings.mode);
-        SettingOption {
-            value: name,
+        Alternative {
+            name: name,
             label: format!("{name} ({})", class.kind()).into(),
-            result: click(class),
+            value: click(class),
         }
     });
-    let choices = SettingChoices {
+    let choices = Choices {
         current: click(cluster.next_class),
         suggested: context.next,
         onchoose: &context.on_click,

@@ -1,7 +1,7 @@
 //! The controls for the access mode, binding mode and zones.
 
 use super::Click;
-use crate::figure::{SettingChoices, SettingOption};
+use crate::figure::{Alternative, Choices};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::volumes::text::{self as messages, Label};
 use tsunagu_lessons::volumes::{Setting, Settings};
@@ -25,12 +25,12 @@ pub(super) struct SettingsPanelProps {
 pub(super) fn SettingsPanel(props: &SettingsPanelProps) -> Html {
     let SettingsPanelProps { lang, settings, .. } = *props;
     let choice = |control, legend: Label, current, options: &[Setting]| {
-        let options = options.iter().map(|&setting| SettingOption {
-            value: setting.as_str(),
+        let options = options.iter().map(|&setting| Alternative {
+            name: setting.as_str(),
             label: messages::option(setting, lang).into(),
-            result: Click::Choose(setting),
+            value: Click::Choose(setting),
         });
-        let choices = SettingChoices {
+        let choices = Choices {
             current: Click::Choose(current),
             suggested: props.next,
             onchoose: &props.onclick,

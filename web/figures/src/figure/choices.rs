@@ -1,48 +1,48 @@
-//! Radio buttons whose options each stand for a value: a figure's settings, or a click.
+//! Radio buttons that each stand for a value, such as a click or a figure's settings.
 
 use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
 
-/// One option of a control, and the value that selecting it results in.
-pub(crate) struct SettingOption<T> {
+/// One radio button.
+pub(crate) struct Alternative<T> {
     /// The stable name, rendered as `data-value`.
-    pub(crate) value: &'static str,
+    pub(crate) name: &'static str,
     /// The visible label.
     pub(crate) label: AttrValue,
-    /// The settings with this option selected, or the click that selects it.
-    pub(crate) result: T,
+    /// The value that it stands for.
+    pub(crate) value: T,
 }
 
-/// The state and the callback that all controls of a settings panel share.
-pub(crate) struct SettingChoices<'a, T> {
-    /// The result of the selected option.
+/// The state and the callback of one or more groups of radio buttons.
+pub(crate) struct Choices<'a, T> {
+    /// The selected value.
     pub(crate) current: T,
-    /// The result of the option to highlight.
+    /// The value to highlight.
     pub(crate) suggested: Option<T>,
-    /// Called with the result of a newly selected option.
+    /// Called with a newly selected value.
     pub(crate) onchoose: &'a Callback<T>,
 }
 
-impl<T: Copy + PartialEq + 'static> SettingChoices<'_, T> {
+impl<T: Copy + PartialEq + 'static> Choices<'_, T> {
     /// Renders one group of radio buttons. `control` is its stable name, rendered as
     /// `data-control`, and `legend` is its label for screen readers.
     pub(crate) fn render(
         &self,
         control: &'static str,
         legend: &'static str,
-        options: Vec<SettingOption<T>>,
+        options: Vec<Alternative<T>>,
     ) -> Html {
-        let position = |result| options.iter().position(|option| option.result == result);
+        let position = |value| options.iter().position(|option| option.value == value);
         let chosen = position(self.current).unwrap_or(0);
         let suggested = self.suggested.and_then(position);
         let labels = options.iter().map(|option| ChoiceOption {
-            value: option.value.into(),
+            value: option.name.into(),
             label: option.label.clone(),
         });
         let labels: Vec<_> = labels.collect();
         let onchoose = self
             .onchoose
-            .reform(move |index: usize| options[index].result);
+            .reform(move |index: usize| options[index].value);
         html! { <Choice {control} {legend} options={labels} {chosen} {onchoose} {suggested} /> }
     }
 
@@ -51,7 +51,7 @@ impl<T: Copy + PartialEq + 'static> SettingChoices<'_, T> {
         &self,
         control: &'static str,
         legend: &'static str,
-        options: Vec<SettingOption<T>>,
+        options: Vec<Alternative<T>>,
     ) -> Html {
         html! {
             <div class="labeled-choice">
