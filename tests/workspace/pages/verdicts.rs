@@ -8,7 +8,7 @@ use tsunagu_lessons::late_binding::Scenario as _;
 use tsunagu_lessons::late_binding::steps::{GuideRun, Omission};
 use tsunagu_lessons::outage::request_path::Run;
 use tsunagu_lessons::outage::shop::Part;
-use tsunagu_lessons::volumes::{Cluster, Scene, Session, Settings};
+use tsunagu_lessons::volumes::{Cluster, NODE_A, Scene, Session, Settings};
 use tsunagu_lessons::{node_failure, reclaim, rollout};
 use tsunagu_model::time::TimingCase;
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
@@ -66,10 +66,7 @@ const CLAIMS: &[(&str, &[&str])] = &[
         &["node-a NotReady", "pv-1 node-a true"],
     ),
     ("has stopped responding to", &["node-a NotReady"]),
-    (
-        "known to have stopped",
-        &["node-a NotReady", "! web-1 node-a"],
-    ),
+    ("known to have stopped", &["node-a NotReady", "! web-1"]),
     ("only pods there can mount", &["pv-1 node-b true"]),
     ("the unmount cannot be confirmed", &["web-1 Terminating"]),
     ("The detach waits", &["node-a NotReady", "pv-1 node-a true"]),
@@ -280,13 +277,22 @@ fn volumes_states() -> Vec<String> {
                     history.now(),
                     history.last()
                 )) {
-                    codes.push(next.permalink());
+                    if !waits_for_a_detach_that_has_begun(next.cluster()) {
+                        codes.push(next.permalink());
+                    }
                     level.push(next);
                 }
             }
         }
     }
     codes
+}
+
+/// Kubernetes reports no Multi-Attach error once the detach has begun. It begins at once if node-a
+/// was cut off after its unmount, whereas the figure waits for the reader's click.
+fn waits_for_a_detach_that_has_begun(cluster: &Cluster) -> bool {
+    let is_idle = cluster.is_attached_to(NODE_A) && !cluster.is_used_on(NODE_A);
+    cluster.is_cut_off() && is_idle && !cluster.waiting.is_empty()
 }
 
 /// Returns a link for each frame in each update of `rollout`.

@@ -221,6 +221,23 @@ mod tests {
     }
 
     #[test]
+    fn a_node_that_is_cut_off_after_the_unmount_keeps_its_attachment_and_no_pod() {
+        use UserAction::{StartPod, ToggleCutOff, UnmountAll};
+        let mut session = Session::opening(Scene::Moving);
+        session.apply(UnmountAll);
+        for action in [ToggleCutOff, StartPod(NODE_B)] {
+            session.apply(action);
+            let commands = terminal(&session.permalink()).commands;
+            let panel = String::from_iter(commands.into_iter().map(|(_, output)| output));
+            assert!(panel.contains("node-a   true"), "{panel}");
+            assert!(
+                !panel.contains("web-1") && !panel.contains("old-"),
+                "{panel}"
+            );
+        }
+    }
+
+    #[test]
     fn kubectl_has_a_caveat_while_no_load_balancer_is_left() {
         let caveat = |example: outage::Example| during_outage(&example.after_losing("lb-a")).caveat;
         assert_eq!(

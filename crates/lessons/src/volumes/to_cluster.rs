@@ -17,7 +17,7 @@ use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{self, PodRef, Volume};
 
-/// Long enough for the cluster to become stable, but too short for an eviction.
+/// Long enough for the cluster to become stable.
 const SETTLE_TIME: Millis = Millis::minutes(5);
 /// Long enough for the scheduler and the attach/detach controller to emit their first events, but
 /// too short for an attach or a detach to complete.
@@ -38,10 +38,9 @@ pub fn convert(figure: &Cluster) -> (World, Vec<Event>) {
     if let Some(claim) = claim.filter(|claim| claim.phase.exists()) {
         builder.add_claim(&claim.spec, figure.volume());
     }
-    let mut stand_in = None;
     if let Some(volume) = figure.volume() {
-        if figure.is_cut_off() && !figure.is_used_on(NODE_A) {
-            stand_in = builder.cut_off_without_pods();
+        if figure.is_cut_off() && !figure.is_attached_to(NODE_A) {
+            builder.cut_off();
         }
         builder.add_attachments(volume);
         if figure.is_mounted_out_of_reach() {
@@ -62,9 +61,6 @@ pub fn convert(figure: &Cluster) -> (World, Vec<Event>) {
         }
     }
     builder.apply(&Command::Advance(FIRST_EVENTS_TIME));
-    if let Some(pod) = stand_in {
-        builder.apply(&Command::ForceDeletePod(pod));
-    }
     (builder.world, builder.events)
 }
 
@@ -162,7 +158,7 @@ impl ClusterBuilder<'_> {
 
     /// Starts the volume's pods. A cluster attaches a volume only for a pod. To reproduce an
     /// attachment without pods, this runs a temporary pod on the node, and stops the clock between
-    /// the pod's removal and the detach. A node with a waiting pod or a stand-in needs no such pod.
+    /// the pod's removal and the detach. A node with a waiting pod needs no temporary pod.
     fn add_attachments(&mut self, volume: &Volume) {
         let mut temporary = Vec::new();
         for attachment in &volume.attachments {
@@ -174,11 +170,14 @@ impl ClusterBuilder<'_> {
                 .waiting
                 .iter()
                 .any(|it| it.node == attachment.node);
-            let has_stand_in = attachment.node == NODE_A && self.figure.is_cut_off();
-            if attachment.pods.is_empty() && !is_awaited && !has_stand_in {
-                let name = Name::numbered("old-", attachment.node.index() + 1);
-                temporary.extend(self.add_pod(attachment.node, name));
+            if !attachment.pods.is_empty() || is_awaited {
+                continue;
             }
+            let name = Name::numbered("old-", attachment.node.index() + 1);
+            if attachment.node == NODE_A && self.figure.is_cut_off() {
+                return self.cut_off_with_idle_attachment(name);
+            }
+            temporary.extend(self.add_pod(attachment.node, name));
         }
         self.apply(&Command::Settle(SETTLE_TIME));
         for &pod in &temporary {
@@ -199,13 +198,15 @@ impl ClusterBuilder<'_> {
         }
     }
 
-    /// Cuts node-a off after its pod has stopped. Kubernetes would detach the volume long before
-    /// the node became NotReady, so a stand-in for that pod keeps it attached, and is returned. The
-    /// kubelet never sees the stand-in, so the detach begins as soon as that is deleted.
-    fn cut_off_without_pods(&mut self) -> Option<PodId> {
+    /// Cuts node-a off while it has the only attachment, which it does not use. A temporary pod
+    /// keeps that until the node is NotReady. The kubelet never sees the pod, so no unmount is
+    /// awaited and the detach begins at once.
+    fn cut_off_with_idle_attachment(&mut self, temporary: Name) {
         self.apply(&Command::Disconnect(NODE_A));
-        let is_attached = self.figure.is_attached_to(NODE_A);
-        is_attached.then(|| self.add_pod(NODE_A, Name::numbered("web-", 1)))?
+        if let Some(pod) = self.add_pod(NODE_A, temporary) {
+            self.apply(&Command::Advance(NOT_READY_TIME));
+            self.apply(&Command::ForceDeletePod(pod));
+        }
     }
 
     fn advance_until(&mut self, is_done: impl Fn(&World) -> bool) {
