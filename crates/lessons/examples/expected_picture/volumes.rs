@@ -59,7 +59,7 @@ fn expect_cluster(expected: &mut Expected, cluster: &Cluster) {
     count(".file:has(.garbled)", cluster.is_damaged().into());
     count(".node.left.cut-off", cluster.is_cut_off().into());
     if cluster.scene.has_services() {
-        let has_called = |service| cluster.calls().iter().any(|it| it.service == service);
+        let has_called = |service| cluster.last_call_to(service).is_some();
         count(".central .call", has_called(Service::Controller).into());
         count(".node .call", has_called(Service::Node(NODE_A)).into());
     }

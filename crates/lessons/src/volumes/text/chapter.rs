@@ -128,6 +128,7 @@ impl InChapter for Message {
             Message::PartlyUnmounted => {
                 "{nodes} では見えなくしたが、{old_pods} からはまだ見えているかもしれない。"
             }
+            Message::MarkHeld => "{nodes} に接続中",
             Message::MarkNotAttached => "繋がっていない",
             Message::MarkStillMounted => "まだ見えている",
             _ => return None,

@@ -257,7 +257,7 @@ texts! {
         BadgeUnattached: "実体 (PV) {volume} ・ 未接続", "{volume} · not attached";
         BadgeOneNode: "実体 (PV) {volume} ・ {nodes}", "{volume} · {nodes}";
         BadgeBothNodes: "実体 (PV) {volume} ・ 両ノード", "{volume} · both nodes";
-        MarkHeld: "{nodes} に接続中", "held by {nodes}";
+        MarkHeld: "{nodes} にアタッチ中", "held by {nodes}";
         MarkWrongZone: "区画が違う", "wrong zone";
         MarkNotAttached: "未アタッチ", "not attached";
         MarkOnePod: "Pod は 1 つまで", "one pod only";

@@ -90,7 +90,7 @@ impl Statement<Cluster> for Message {
             OneNodeOnly => nodes == 1 && !mode.is_multi_attach_allowed(),
 
             NotAttachedHere => rejected.is_some_and(|node| !cluster.is_attached_to(node)),
-            MountsWhereAttached => nodes == 1 && rejected.is_some() && pods == 0,
+            MountsWhereAttached => nodes == 1 && NotAttachedHere.is_true(cluster),
             Used | NodeMounted => pods == 1,
             MountIsLocal => has_called(Service::Node(NODE_A)) && cluster.is_used_on(NODE_A),
             HasWritten => pods == 1 && mode != AccessMode::ReadOnlyMany,
@@ -124,7 +124,11 @@ impl Statement<Cluster> for Message {
             Unconfirmed => nodes == 0 && has_old_pods,
             ForceDoesNotWait => has_old_pods,
             OldPodsMayWrite => has_old_pods && mode != AccessMode::ReadOnlyMany,
-            PartlyUnmounted => has_old_pods && StillAttached.is_true(cluster),
+            PartlyUnmounted => {
+                let is_clear =
+                    |node| !cluster.is_attached_to(node) || !cluster.may_be_used_on(node);
+                has_old_pods && StillAttached.is_true(cluster) && NODES.into_iter().all(is_clear)
+            }
             TwoWriters => NODES.into_iter().all(|node| cluster.may_be_used_on(node)),
             BothWrote | NeverStopped => cluster.is_damaged() && has_old_pods,
             CorruptedAsDrawn | StaysCorrupted => cluster.is_damaged(),

@@ -7,7 +7,9 @@ use crate::Verdict;
 use crate::volumes::cluster::Change;
 use crate::volumes::{Cluster, NODE_A, NODE_B, Scene, Setting, UserAction};
 use tsunagu_i18n::{Lang, Tone};
-use tsunagu_model::volume::{AccessMode, Event, Rejection, Rule, Volume, VolumeBindingMode};
+use tsunagu_model::volume::{
+    AccessMode, Event, PodRef, Rejection, Rule, Volume, VolumeBindingMode,
+};
 
 /// The messages of a verdict, before a language is chosen and their placeholders are filled.
 pub(super) struct Explanation {
@@ -131,14 +133,12 @@ fn explain_contact(cluster: &Cluster) -> Explanation {
 }
 
 fn explain_rejection(cluster: &Cluster, rejection: &Rejection) -> Explanation {
+    let is_mount = rejection.rule() == Rule::NotAttachedToNode;
     let (result, reason) = match cluster.root_cause(rejection) {
-        Rule::AttachedElsewhere if rejection.rule() == Rule::NotAttachedToNode => {
-            if cluster.scene.has_services() {
-                (Message::NotAttachedHere, Message::MountsWhereAttached)
-            } else {
-                (Message::NotAttachedHere, Message::OneNodeOnly)
-            }
+        Rule::AttachedElsewhere if is_mount && cluster.scene.has_services() => {
+            (Message::NotAttachedHere, Message::MountsWhereAttached)
         }
+        Rule::AttachedElsewhere if is_mount => (Message::NotAttachedHere, Message::OneNodeOnly),
         Rule::AttachedElsewhere if cluster.scene.has_services() => {
             (Message::AttachedElsewhere, Message::ControllerSeesAll)
         }
@@ -243,7 +243,10 @@ fn explain_attached(cluster: &Cluster, volume: &Volume) -> Explanation {
         return Explanation::new(Tone::Success, result, reason);
     }
     if cluster.has_just_emitted(|event| matches!(event, Event::Unmounted { .. })) {
-        let result = if cluster.scene == Scene::Moving && !volume.unconfirmed.is_empty() {
+        // If a pod was left behind on the same node, naming the node does not tell them apart.
+        let is_elsewhere = |pod: &PodRef| !cluster.is_attached_to(pod.node);
+        let old_pods = cluster.unconfirmed();
+        let result = if !old_pods.is_empty() && old_pods.iter().all(is_elsewhere) {
             Message::PartlyUnmounted
         } else {
             Message::StillAttached
