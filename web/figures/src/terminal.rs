@@ -65,8 +65,8 @@ texts! {
             "実際のクラスターでは、この操作は Pod が始める。ここでは Pod「example」がクリックの代わりをする。",
             "In a real cluster, a pod triggers this step. The pod “example” stands in for your click.";
         ForceDetached:
-            "古い Pod はまだ動いているかもしれないが、kubectl には現れない。",
-            "The old pod may still be running, which kubectl cannot show.";
+            "古い Pod は Kubernetes から強制的に削除されたので、まだ動いていても kubectl には現れない。",
+            "The old pod was deleted from Kubernetes by force. It may still be running, which kubectl cannot show.";
     }
 }
 
@@ -227,7 +227,10 @@ mod tests {
         session.apply(UnmountAll);
         for action in [ToggleCutOff, StartPod(NODE_B)] {
             session.apply(action);
-            let commands = terminal(&session.permalink()).commands;
+            let Terminal {
+                commands, caveat, ..
+            } = terminal(&session.permalink());
+            assert_eq!(caveat, None);
             let panel = String::from_iter(commands.into_iter().map(|(_, output)| output));
             assert!(panel.contains("node-a   true"), "{panel}");
             assert!(

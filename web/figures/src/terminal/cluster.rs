@@ -40,7 +40,7 @@ pub fn chapter(slug: &str, body: &str) -> Result<Option<Terminal>, LinkError> {
         let (world, history) = to_cluster::convert(cluster);
         let caveat = if !cluster.unconfirmed().is_empty() {
             Some(Caveat::ForceDetached)
-        } else if cluster.is_cut_off() {
+        } else if cluster.is_mounted_out_of_reach() {
             Some(Caveat::CutOff)
         } else {
             to_cluster::implied_pod(cluster).map(|_| Caveat::WaitingPod)
@@ -85,7 +85,7 @@ fn csi_calls(cluster: &volumes::Cluster) -> Vec<String> {
         Service::Controller => format!("{name:<26}# Controller service"),
         Service::Node(node) => {
             let node = world.node(node).map_or("", |node| node.name.as_str());
-            format!("{name:<26}# Node service on {node}")
+            format!("{name:<26}# {node}: Node service")
         }
     };
     cluster.calls().into_iter().map(line).collect()

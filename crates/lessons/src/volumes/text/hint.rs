@@ -104,7 +104,7 @@ texts! {
             "「リセット」して、今度は安全に移してみよう。",
             "“Reset”, and move it safely this time.";
         ResetToCutOff:
-            "「リセット」して、今度は node-a が応答しない場合を試そう。",
-            "“Reset”, and try it with a node that does not respond.";
+            "「リセット」して、今度は node-a の応答を止めてから、ふつうの手順で移してみよう。",
+            "“Reset”, and try the normal move with node-a cut off first.";
     }
 }
