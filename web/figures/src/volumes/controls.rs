@@ -52,7 +52,7 @@ pub(super) fn class_choice(cluster: &Cluster, context: &Context<Click>) -> Html 
     let options = Class::ALL.map(|class| {
         let name = class.name(cluster.settings.mode);
         Alternative {
-            name: name,
+            name,
             label: format!("{name} ({})", class.kind()).into(),
             value: click(class),
         }
