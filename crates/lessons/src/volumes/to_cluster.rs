@@ -242,9 +242,9 @@ mod tests {
             let actions = [first, second, StartPod(NODE_B)];
             let session = Session::replay(Scene::Moving, Settings::default(), actions);
             let (mut world, _) = convert(session.cluster());
-            world.apply(&Command::Advance(Millis::minutes(1))).unwrap();
-            let (_, newest) = world.pods().last().unwrap();
-            newest.phase == PodPhase::Running
+            assert!(world.apply(&Command::Advance(Millis::minutes(1))).is_ok());
+            let newest = world.pods().last();
+            newest.is_some_and(|(_, pod)| pod.phase == PodPhase::Running)
         };
         assert!(runs_on_node_b([UnmountAll, ToggleCutOff]));
         assert!(!runs_on_node_b([ToggleCutOff, UnmountAll]));
