@@ -14,7 +14,7 @@ use crate::terminal::{Terminal, Transcript};
 use crate::text::Text;
 use crate::{ByAddress, PaneProps, is_inside, replaceable_button, saved, steps};
 use gloo::events::EventListener;
-use gloo::utils::{document, window};
+use gloo::utils::{document, document_element, window};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_protocol::{Change, EXAMPLE, View};
@@ -271,7 +271,8 @@ fn use_expansion(root: &NodeRef) -> UseStateHandle<bool> {
                     }
                 })
             });
-            let on_escape = EventListener::new(&window(), "keydown", move |event| {
+            // This precedes the host's listeners on the document, where mdBook cancels every Esc.
+            let on_escape = EventListener::new(&document_element(), "keydown", move |event| {
                 let event: &KeyboardEvent = event.unchecked_ref();
                 // Esc also ends a search at the prompt, and lets Tab leave the editor.
                 let is_taken = event.default_prevented()
