@@ -19,6 +19,7 @@ texts! {
         SetRetain: "Retain にする", "Set Retain";
         SetDelete: "Delete にする", "Set Delete";
         Reserve: "UID を消す", "Remove the UID";
+        NoUid: "名前だけ", "name only";
         Deleted: "削除済み", "deleted";
         Takeaway:
             "Delete は PVC と一緒にデータを消す。残したければ、先に Retain にしておく。",

@@ -5,8 +5,9 @@ use crate::figure::motion::{Cue, Direction, Token};
 use crate::storage::{Orders, strike_out};
 use tsunagu_lessons::reclaim::text::Label;
 use tsunagu_lessons::reclaim::{self, CLAIM_NAME, DataLocation, ORIGINAL_VOLUME, UserAction};
-use tsunagu_model::cluster::{PodPhase, Volume, VolumeId, VolumePhase, World};
-use tsunagu_ui::components::{Button, FileDisk, Icon, Shape};
+use tsunagu_model::cluster::{ClaimId, PodPhase, Volume, VolumeId, VolumePhase, World};
+use tsunagu_printer::manifest;
+use tsunagu_ui::components::{Button, FileDisk, Icon, Shape, Writer};
 use yew::prelude::*;
 
 /// The pod and its PVC, next to the original PV and the newest one.
@@ -25,8 +26,8 @@ impl Picture<'_> {
         html! {
             <div class="objects">
                 <div class="consumers">
-                    { self.object("Pod", "web", self.pod_status(), UserAction::TogglePod) }
-                    { self.object("PVC", CLAIM_NAME, self.claim_status(), UserAction::ToggleClaim) }
+                    { self.object("Pod", "web", self.pod_status(), None, UserAction::TogglePod) }
+                    { self.object("PVC", CLAIM_NAME, self.claim_status(), reclaim::current_claim(self.world), UserAction::ToggleClaim) }
                 </div>
                 <div class="volumes" role="group" aria-label={Label::Volumes.text(self.context.lang)}>
                     { for shown.map(|(id, volume)| self.volume(id, volume)) }
@@ -57,12 +58,14 @@ impl Picture<'_> {
         })
     }
 
-    /// Renders the pod or the PVC, with the button that deletes or recreates it.
+    /// Renders the pod or the PVC, with the UID of `claim` and the button that deletes or recreates
+    /// the object.
     fn object(
         &self,
         kind: &'static str,
         name: &'static str,
         status: Option<&'static str>,
+        claim: Option<ClaimId>,
         toggle: UserAction,
     ) -> Html {
         html! {
@@ -83,6 +86,7 @@ impl Picture<'_> {
                         { status.unwrap_or(Label::Deleted.text(self.context.lang)) }
                     </span>
                 </header>
+                <small>if let Some(claim) = claim { { "uid: " }{ uid(claim) } }</small>
                 { self.button(toggle) }
             </div>
         }
@@ -119,11 +123,20 @@ impl Picture<'_> {
                 <FileDisk {lang} volume={phase.map(|_| name.clone())} absent={&name} file={orders.file(lang)} deleted={is_lost} />
                 <div>
                     <span class="phase">{ phase.unwrap_or(Label::Deleted.text(lang)) }</span>
+                    <small>if phase.is_some() { { self.claim_ref(volume) } }</small>
                     if id == ORIGINAL_VOLUME {
                         { self.volume_controls(volume) }
                     }
                 </div>
             </div>
+        }
+    }
+
+    /// Renders the UID in a PV's `claimRef`, or says that only the PVC's name is left there.
+    fn claim_ref(&self, volume: &Volume) -> Html {
+        match volume.claim {
+            Some(claim) => html! { <>{ "claimRef.uid: " }{ uid(claim) }</> },
+            None => html! { <>{ "claimRef: " }<b>{ Label::NoUid.text(self.context.lang) }</b></> },
         }
     }
 
@@ -160,6 +173,12 @@ impl Picture<'_> {
             </Button>
         }
     }
+}
+
+/// Renders the start of a PVC's UID, in a color of its own.
+fn uid(claim: ClaimId) -> Html {
+    let writer = Writer(claim.index() + 1).attribute();
+    html! { <b class="uid" data-writer={writer}>{ &manifest::uid(claim)[..4] }{ "…" }</b> }
 }
 
 /// Returns the label of an action's button.
