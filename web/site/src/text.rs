@@ -84,8 +84,8 @@ texts! {
             "イメージのタグを変えただけなのに、ローリングアップデートが終わらないのはなぜか。",
             "You only changed the image tag. Why does the rolling update never finish?";
         LateBindingQuestion:
-            "使い終わった Pod を消しただけで、ユーザーのファイルまで消えるのはなぜか。",
-            "You only deleted a used pod. Why are the user's files gone?";
+            "起動に 16 秒かかる Pod を、0.2 秒で渡す方法がある。その代償は何か。",
+            "A pod that takes 16 s to start can be ready in 0.2 s. What is the price?";
         QuorumQuestion:
             "etcd のメンバーは 3 台ある。スイッチ 1 つの故障で止まるのはなぜか。",
             "etcd has three members. How can one switch stop it?";

@@ -31,14 +31,16 @@ pub(crate) fn cold_start(body: &str) -> Result<Expected, LinkError> {
     ));
     expected.count(".pool .running", POOL_SIZE);
     expected.none("[data-state=waiting], .starting");
-    // The figure has room for the last six users.
-    for (user, session) in comparison.warm.sessions.iter().enumerate().rev().take(6) {
+    // The figure has room for the last eight users.
+    for (user, session) in comparison.warm.sessions.iter().enumerate().rev().take(8) {
         let row = format!("[data-user='{user}']");
-        expected.count(format!("{row} .running .mounted"), 2_usize);
-        expected.one(format!("{row} [data-side=cold].slow"));
+        expected.count(format!("{row} [data-wait=mount]"), 2_usize);
+        expected.one(format!("{row} [data-side=cold] [data-wait=pull]"));
+        let is_from_pool = session.slot.is_some();
+        expected.count(format!("{row} [data-side=warm] .assigned"), is_from_pool);
         expected.count(
-            format!("{row} [data-side=warm].slow"),
-            session.slot.is_none(),
+            format!("{row} [data-side=warm] [data-wait=pull]"),
+            !is_from_pool,
         );
     }
     Ok(expected)

@@ -6,7 +6,9 @@
 
 use super::latency::{self, Phase};
 use alloc::vec::Vec;
+use core::ops::Range;
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 use tsunagu_model::Model;
 use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{ClaimId, Command, Event, PodId, SandboxId, VolumeId, World, presets};
@@ -37,21 +39,12 @@ pub struct Startup {
 }
 
 impl Startup {
-    /// Returns the phase that the pod is in, and the percentage of its startup time that has
-    /// elapsed. Returns `None` once the pod is running.
+    /// Returns the percentage of the pod's startup time that has elapsed, or `None` once the pod is
+    /// running.
     #[must_use]
-    pub fn progress(&self, now: Millis) -> Option<(Phase, u64)> {
-        let phase = if now >= self.running {
-            return None;
-        } else if now + latency::typical(Phase::Start) >= self.running {
-            Phase::Start
-        } else if now >= self.created + latency::typical(Phase::Schedule) {
-            Phase::Pull
-        } else {
-            Phase::Schedule
-        };
-        let (elapsed, total) = (now - self.created, self.running - self.created);
-        Some((phase, 100 * elapsed.0 / total.0))
+    pub fn progress(&self, now: Millis) -> Option<u64> {
+        let total = self.running - self.created;
+        (now < self.running).then(|| 100 * (now - self.created).0 / total.0)
     }
 }
 
@@ -96,7 +89,60 @@ pub enum Delay {
     ColdStart,
 }
 
+/// One of the things that a user waits for, one after another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+pub enum Wait {
+    /// A pod of the pool, which is still starting.
+    Refill,
+    /// The scheduling of the user's own pod.
+    Schedule,
+    /// The image of that pod.
+    Pull,
+    /// The start of its container.
+    Start,
+    /// The provisioning of the user's volume, as far as it outlasts the wait for the pod.
+    Provision,
+    /// The handover of a running pod, and the mount in it.
+    Mount,
+}
+
 impl Session {
+    /// Returns the parts of the user's wait, each with its times since the arrival.
+    pub fn waits(&self) -> impl Iterator<Item = (Wait, Range<Millis>)> {
+        let (
+            arrival,
+            Startup {
+                created, running, ..
+            },
+        ) = (self.arrival.at, &self.pod);
+        let (created, running) = (*created, *running);
+        let own = |time| self.slot.is_none().then_some(time);
+        let volume = arrival + latency::typical(Phase::Provision);
+        let ends = [
+            (Wait::Refill, Some(own(created).unwrap_or(running))),
+            (
+                Wait::Schedule,
+                own(created + latency::typical(Phase::Schedule)),
+            ),
+            (
+                Wait::Pull,
+                own(running - latency::typical(Phase::Start).min(running)),
+            ),
+            (Wait::Start, own(running)),
+            (Wait::Provision, self.arrival.is_new_user.then_some(volume)),
+            (Wait::Mount, Some(self.served)),
+        ];
+        let mut start = arrival;
+        ends.into_iter().filter_map(move |(wait, end)| {
+            let end = end.filter(|&end| end > start)?;
+            Some((
+                wait,
+                core::mem::replace(&mut start, end) - arrival..end - arrival,
+            ))
+        })
+    }
+
     /// Returns the main cause of the user's wait.
     #[must_use]
     pub fn delay(&self) -> Delay {
@@ -325,6 +371,31 @@ mod tests {
     fn a_warm_pod_saves_the_whole_startup() {
         assert_eq!(waits(3, &[0], false), [155]);
         assert_eq!(waits(0, &[0, 1], false), [15_863, 15_863]);
+    }
+
+    #[test]
+    fn the_parts_of_a_wait_follow_each_other_until_the_user_is_served() {
+        use Wait::{Mount, Provision, Pull, Refill, Schedule, Start};
+        let parts = |pool_size, users, is_new_user| {
+            let at = Millis::secs(1);
+            let platform =
+                Platform::simulate(pool_size, &alloc::vec![Arrival { at, is_new_user }; users]);
+            let last = &platform.sessions[users - 1];
+            Vec::from_iter(last.waits().map(|(wait, times)| (wait, times.end.0)))
+        };
+        let cold = [
+            (Schedule, 800),
+            (Pull, 12_800),
+            (Start, 15_800),
+            (Mount, 15_863),
+        ];
+        assert_eq!(parts(0, 1, true), cold);
+        assert_eq!(parts(3, 1, false), [(Mount, 155)]);
+        assert_eq!(parts(3, 1, true), [(Provision, 1_500), (Mount, 1_563)]);
+        assert_eq!(
+            parts(3, 4, false)[..2],
+            [(Refill, 2_276), (Schedule, 3_076)]
+        );
     }
 
     #[test]

@@ -20,7 +20,7 @@ async fn users_empty_the_pool_only_if_they_come_faster_than_it_refills() {
     figure.click_rapidly("[data-action=send-user]", 4).await;
     assert_eq!(figure.outcome(), "cold-start");
     figure.assert_verdict_contains("falls back to a cold start");
-    assert_eq!(figure.count("[data-side=warm].slow"), 1);
+    assert_eq!(figure.count("[data-side=warm] [data-wait=pull]"), 1);
 }
 
 #[wasm_bindgen_test]

@@ -58,12 +58,11 @@ fn basis_link(phase: &PhaseLatency, lang: Lang) -> Html {
     }
 }
 
-/// Renders what each finalizer achieves, for each way in which a pod can terminate.
+/// Renders what each finalizer achieves, for each way in which a pod can terminate. The ways that
+/// have the same result share a row.
 pub fn termination(lang: Lang) -> Html {
-    let cell = |column: TableText, text: &'static str| {
-        html! { <td data-label={column.text(lang)}>{ text }</td> }
-    };
-    let row = |path: TerminationPath| {
+    let mut groups: Vec<([&str; 3], Vec<&str>)> = Vec::new();
+    for path in TerminationPath::ALL {
         let row = path.row();
         let files = if row.wiped_unmounted {
             TableText::AlwaysLost
@@ -72,22 +71,34 @@ pub fn termination(lang: Lang) -> Html {
         } else {
             TableText::Kept
         };
-        html! {
-            <tr>
-                <td>{ sandbox::termination_path(path, lang) }</td>
-                { cell(TableText::ClaimFinalizer, sandbox::finalizer_effect(row.claim, lang)) }
-                { cell(TableText::PodFinalizer, sandbox::finalizer_effect(row.pod, lang)) }
-                { cell(TableText::Files, files.text(lang)) }
-            </tr>
+        let [claim, pod] = [row.claim, row.pod].map(|it| sandbox::finalizer_effect(it, lang));
+        let (result, cause) = (
+            [claim, pod, files.text(lang)],
+            sandbox::termination_path(path, lang),
+        );
+        match groups.iter_mut().find(|(other, _)| *other == result) {
+            Some((_, causes)) => causes.push(cause),
+            None => groups.push((result, vec![cause])),
         }
-    };
+    }
     let columns = [
         TableText::Cause,
         TableText::ClaimFinalizer,
         TableText::PodFinalizer,
         TableText::Files,
     ];
-    table(&columns, TerminationPath::ALL.into_iter().map(row), lang)
+    let cell = |(column, text): (&TableText, &str)| {
+        html! { <td data-label={column.text(lang)}>{ text }</td> }
+    };
+    let row = |(result, causes): ([&str; 3], Vec<&str>)| {
+        html! {
+            <tr>
+                <td>for cause in causes { <div>{ cause }</div> }</td>
+                { for columns[1..].iter().zip(result).map(cell) }
+            </tr>
+        }
+    };
+    table(&columns, groups.into_iter().map(row), lang)
 }
 
 fn table(columns: &[TableText], rows: impl Iterator<Item = Html>, lang: Lang) -> Html {

@@ -4,8 +4,7 @@ pub mod truth;
 
 use crate::Verdict;
 use crate::late_binding::cold_start::{Comparison, MAX_USERS};
-use crate::late_binding::latency::Phase;
-use crate::late_binding::platform::Delay;
+use crate::late_binding::platform::{Delay, Session, Wait};
 use alloc::string::{String, ToString};
 use tsunagu_cluster_text::format_seconds;
 use tsunagu_i18n::template::fill;
@@ -21,33 +20,36 @@ texts! {
             "プールは Pod の起動を速めるのではなく、先に済ませておく。",
             "A warm pool does not start pods faster. It starts them in advance.";
         Cold: "プールなし", "No pool";
-        ColdNote: "ユーザーが来てから Pod を起動する", "A pod is started when a user arrives";
+        Warm: "プールあり", "With a pool";
+        ColdNote: "来てから Pod を起動する", "Starts a pod on arrival";
         SendUser: "ユーザーを追加", "Send a user";
         SendNewUser: "初回ユーザーを追加", "Send a first-timer";
         Estimates:
             "時間はすべて推定で、GKE での実測ではない。",
             "All times are estimates. We did not measure GKE.";
-        Unassigned: "補充待ち", "waiting";
-        FirstVisit: "初回", "new";
-        NewPod: "新規 Pod", "new pod";
-        Mounted: "ボリュームをマウント済み", "volume mounted";
+        Starting: "起動中", "starting";
     }
 }
 
 texts! {
-    /// A label with a number in it.
-    enum Count {
+    /// A label with a placeholder.
+    enum Phrase {
         Seconds: "約{seconds}秒", "≈{seconds} s";
-        Pool: "プール：残り {pods}", "Pool: {pods} left";
+        Handover: "{pod} を受け取った", "got {pod}";
+        FirstHandover: "初回。{pod} を受け取った", "first visit, got {pod}";
+        Tick: "{seconds}秒", "{seconds} s";
     }
 }
 
 texts! {
-    /// The short name of each phase in the startup of a pod.
-    enum PhaseText {
-        Schedule: "配置中", "scheduling";
+    /// The short name of each part of a wait.
+    enum WaitText {
+        Refill: "補充待ち", "refill";
+        Schedule: "配置", "schedule";
         Pull: "イメージ取得", "image pull";
-        Start: "起動中", "starting";
+        Start: "起動", "start";
+        Provision: "ボリューム作成", "new volume";
+        Mount: "マウント", "mount";
     }
 }
 
@@ -56,8 +58,8 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Discovery {
         WarmStart:
-            "「ユーザーを追加」して、左右の待ち時間を比べよう。",
-            "“Send a user” to both platforms. Which one is ready first?";
+            "「ユーザーを追加」して、上段と下段を競走させよう。差は何秒つくだろう。",
+            "“Send a user” to both platforms. How far apart will they finish?";
         Rush:
             "殺到しても速いままだろうか。「ユーザーを追加」を 5 回ほど連打しよう。",
             "Is it still fast in a rush? Click “Send a user” five times quickly.";
@@ -108,28 +110,45 @@ texts! {
     }
 }
 
-/// Returns the short name of a phase in the startup of a pod.
+/// Returns the short name of a part of a wait.
 #[must_use]
-pub fn startup_phase(phase: Phase, lang: Lang) -> &'static str {
-    let name = match phase {
-        Phase::Schedule => PhaseText::Schedule,
-        Phase::Pull => PhaseText::Pull,
-        _ => PhaseText::Start,
+pub fn wait_name(wait: Wait, lang: Lang) -> &'static str {
+    let name = match wait {
+        Wait::Refill => WaitText::Refill,
+        Wait::Schedule => WaitText::Schedule,
+        Wait::Pull => WaitText::Pull,
+        Wait::Start => WaitText::Start,
+        Wait::Provision => WaitText::Provision,
+        Wait::Mount => WaitText::Mount,
     };
     name.text(lang)
 }
 
-/// Returns the heading of the pool, with the number of its pods that are warm.
+/// Says which pod of the pool a user has got.
 #[must_use]
-pub fn pool(warm_pods: usize, lang: Lang) -> String {
-    fill(Count::Pool.text(lang), &[("pods", &warm_pods.to_string())])
+pub fn handover(session: &Session, lang: Lang) -> String {
+    let phrase = if session.arrival.is_new_user {
+        Phrase::FirstHandover
+    } else {
+        Phrase::Handover
+    };
+    fill(phrase.text(lang), &[("pod", session.pod.name.as_str())])
+}
+
+/// Formats a mark on the time scale.
+#[must_use]
+pub fn tick(seconds: u64, lang: Lang) -> String {
+    fill(
+        Phrase::Tick.text(lang),
+        &[("seconds", &seconds.to_string())],
+    )
 }
 
 /// Formats a user's wait, marked as an estimate, such as `≈0.2 s`.
 #[must_use]
 pub fn estimate(wait: Millis, lang: Lang) -> String {
     let seconds = format_seconds(wait);
-    fill(Count::Seconds.text(lang), &[("seconds", &seconds)])
+    fill(Phrase::Seconds.text(lang), &[("seconds", &seconds)])
 }
 
 /// Returns the verdict that compares the two platforms for the last user who has arrived by `now`.

@@ -113,8 +113,8 @@ texts! {
             "ノード側のマウントが、コンテナの中まで伝播したからだ。",
             "The mount on the node propagated into the container.";
         NoPropagation:
-            "HostToContainer がないと、ファイルは届いてもマウントは届かない。",
-            "Without HostToContainer, a plain file gets through, but a mount does not.";
+            "HostToContainer がないと、.ready は届いても、マウントは届かない。",
+            "Without HostToContainer, .ready gets through, but a mount does not.";
         NotShared:
             "force-shared がないと、gVisor はノードの emptyDir を使わない。",
             "Without force-shared, gVisor does not use the node's emptyDir.";
