@@ -60,8 +60,8 @@ for (const [device, move] of Object.entries(devices)) {
     async fixture => {
       const figure = fixture.page.locator('[data-figure]');
       await drag(fixture, figure, '[data-member="m1"]', '[data-domain="host-5"]');
-      await figure.locator('[data-domain="site-c"] [data-member="m1"]').waitFor();
-      assert.equal(await figure.locator('[data-single-point="true"]').count(), 0);
+      await figure.locator('[aria-label="site-c"] [data-member="m1"]').waitFor();
+      await figure.getByText('No single failure stops writes').first().waitFor();
     },
   );
 }

@@ -65,8 +65,9 @@ test('quorum: a link keeps the comparison', at('quorum/'), async ({ page, contex
   await page.locator('.appendix:has(#quorum) > summary').click();
   await figure.locator('[data-domain="site-a"]').press('Enter');
   await choose(figure, 'placement', 'three-sites');
+  await figure.getByText('Replayed the failure').first().waitFor();
   const opened = await inNewTab(context, await copyLink(page, figure), 'quorum');
-  assert.match((await shown(opened))[0], /Replayed the failure of site-a/);
+  assert.match((await shown(opened)).join(), /Replayed the failure of site-a/);
 });
 
 test(
@@ -92,7 +93,7 @@ test('a link to the state of one figure keeps the others', at('quorum/'), async 
   await majority.getByText('switch-a').first().click();
   for (const appendix of await page.locator('.appendix > summary').all()) await appendix.click();
   await page.locator('.reference td a').last().click();
-  await page.waitForURL(/#v1\.majority\..*&v2\.quorum\./);
+  await page.waitForURL(/#v3\.majority\..*&v2\.quorum\./);
   assert.equal(await majority.getAttribute('data-outcome'), 'no-leader');
   await page.reload();
   await ready(page);

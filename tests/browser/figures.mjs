@@ -32,7 +32,7 @@ export const maxHeights = {
   majority: { wide: 520, narrow: PHONE },
   'request-path': { wide: 640, narrow: PHONE },
   outage: { wide: 640, narrow: PHONE },
-  // These offer every combination, and are folded at the end of their lessons.
+  // These offer every combination: folded at the end of a lesson or, in pv-binding, after the puzzle.
   'node-failure': { wide: 620, narrow: 920 },
   'pv-binding': { wide: 640, narrow: 960 },
   quorum: { wide: 520, narrow: 760 },
@@ -71,6 +71,8 @@ export const clocks = {
   'node-failure': ['[data-value="network"]', '[data-value="force delete"]'],
   partition: ['[data-member="m3"]', '[data-domain="vpn"]'],
   'slow-vpn': ['[data-action="round-trip"]'],
+  majority: ['[data-domain="host-1"]'],
+  placement: ['[data-domain="host-2"] [data-action="move"]'],
 };
 
 /** The running systems, whose clock runs with reduced motion too, and the controls that start it. */

@@ -36,10 +36,13 @@ const defineInspect = ({ slug, controls, maxHeight, seed }) => {
 
     const problems = window.layoutProblems(root);
     if (moved) problems.push(`the click moved ${moved}`);
-    if (height > maxHeight) problems.push(`${height} px high`);
+    // Only the settings that follow the puzzle may be taller than a phone.
+    if (height > (root.matches('.puzzle') ? Math.min(maxHeight, 667) : maxHeight))
+      problems.push(`${height} px high`);
     const { permalink } = root.querySelector('[data-permalink]').dataset;
     // The expected picture of these figures is that of the result, wherever their clock stands.
-    const expectsResult = ['unreachable', 'cold-start', 'slow-vpn', 'request-path'].includes(slug);
+    const expectsResult =
+      /^(unreachable|cold-start|request-path|slow-vpn|majority|placement|quorum)$/.test(slug);
     if (!root.dataset.playback || !expectsResult)
       window.states.set(permalink, [...(window.states.get(permalink) ?? []), root.cloneNode(true)]);
 

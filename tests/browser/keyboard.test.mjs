@@ -80,12 +80,14 @@ test(
 );
 
 test(
-  'pv-binding: choosing a size and inspecting a PV',
+  'pv-binding: betting in every round, choosing a size and inspecting a PV',
   { url: '/page/en/pv-binding/', locale: 'en' },
   async ({ page }) => {
-    await unfoldFigures(page);
     const figure = figureNamed(page, 'pv-binding');
-    await figure.locator('[data-control="size"] :checked').focus();
+    await figure.locator('[data-volume="pv-2"] button').focus();
+    // After a bet the focus is on the next round, and then on the first PV.
+    for (let step = 0; step < 8; step++) await press(page, 'Enter');
+    await figure.locator('[data-value="10Gi"]').focus();
     await press(page, 'ArrowRight');
     assert.equal(await outcome(figure), 'invalid-quantity');
     const volume = figure.locator('[data-volume="pv-2"] button');

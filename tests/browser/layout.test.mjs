@@ -236,7 +236,7 @@ test(
 );
 
 test(
-  'quorum: on a phone, a tap anywhere on a card fails the site, and every switch has a label',
+  'quorum: on a phone, a tap anywhere on its title fails a site, and every switch has a label',
   { url: '/page/en/quorum/', reducedMotion: 'reduce', viewport: { width: 380, height: 900 } },
   async ({ page }) => {
     const figure = await openFigure(page, 'quorum');
@@ -262,7 +262,7 @@ test(
         const name = await toggle.innerText();
         // A touch target must be 44 px tall. Allow for subpixel rounding.
         assert.ok((await toggle.boundingBox()).height >= 43.5, `${name} is easy to tap`);
-        assert.ok((await toggle.locator('b').boundingBox()).width > 15, `${name} is labeled`);
+        assert.ok((await toggle.locator('strong').boundingBox()).width > 15, `${name} is labeled`);
       }
     }
   },

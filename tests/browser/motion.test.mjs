@@ -146,7 +146,7 @@ for (const [slug, { controls, change }] of Object.entries({
     controls: ['[data-object="PVC"] button', '[data-object="Pod"] button'],
     change: 'del',
   },
-  partition: { controls: ['[data-action="write"] >> nth=0'], change: '.steps li' },
+  partition: { controls: ['[data-action="write"] >> nth=0'], change: '.steps strong' },
   outage: { controls: ['[data-shop="first"] button'], change: '.answer' },
 }))
   test(`${slug}: the verdict waits until the picture has shown it`, site, async fixture => {
@@ -159,16 +159,17 @@ for (const [slug, { controls, change }] of Object.entries({
 
 test('a commit is slower across the VPN, and a cut link stops it', site, async fixture => {
   const figure = await openPaused(fixture, 'partition');
-  const write = name => figure.getByRole('group', { name }).getByText('Write here').click();
+  const write = site => figure.getByRole('button', { name: `Write from ${site}` }).click();
   const commitTime = async () => {
     await write('site-a');
-    return (await cues(figure, '.steps li')).at(-1).start;
+    return (await cues(figure, '.steps strong')).at(-1).start;
   };
   const local = await commitTime();
   await click(figure, '[data-member="m3"]');
   const remote = await commitTime();
   assert.ok(remote > 2 * local);
   await figure.getByRole('switch', { name: 'vpn' }).click();
+  await figure.evaluate(hurryToResult);
   await write('site-b');
   assert.deepEqual(await cues(figure, '.reply'), []);
   assert.notDeepEqual(await cues(figure, '.rejected'), []);
@@ -191,7 +192,7 @@ const membersPassed = async figure => {
       animation.currentTime = delay + (duration * percent) / 100;
       const [x, y] = center(token);
       for (const member of figure.querySelectorAll('[data-member]')) {
-        const [memberX, memberY] = center(member.querySelector('.vote'));
+        const [memberX, memberY] = center(member.querySelector('.chip'));
         if (Math.hypot(x - memberX, y - memberY) < 25) visits.push(member.dataset.member);
       }
     }
@@ -206,7 +207,7 @@ for (const width of [375, 1280])
     { ...site, viewport: { width, height: 800 } },
     async fixture => {
       const partition = await openPaused(fixture, 'partition');
-      await partition.getByText('Write here').first().click();
+      await partition.getByRole('button', { name: 'Write from site-a' }).click();
       assert.deepEqual(await partition.evaluate(membersPassed), []);
 
       const slow = await openFigure(fixture.page, 'slow-vpn');

@@ -430,6 +430,7 @@ for (const [slug, clicks, pod, directory] of [
     `the playground has the file that ${slug} drew`,
     { url: pathOf(slug, 'ja'), reducedMotion: 'reduce' },
     async ({ page }) => {
+      await unfoldFigures(page);
       const figure = page.locator(`#${slug}`);
       for (let step = 0; step < clicks; step++) await figure.locator('.suggested').first().click();
       const drawn = await figure

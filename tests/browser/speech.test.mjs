@@ -95,9 +95,9 @@ test(
 /** What the accessibility tree of a figure has after the clicks on that many suggested controls. */
 const descriptions = [
   ['majority', 0, /switch "switch-a used by m1 and m2"[^]+switch "host-3 used by m3"/],
-  ['majority', 2, /that counts\s+- listitem: one lost vote 2 needed\s+- listitem: one lost vote/],
+  ['majority', 2, /Needs 2 votes[^]+that counts(\s+- listitem: one lost vote){2}/],
   ['quorum', 0, /switch "vpn links site-a and site-b"/],
-  ['placement', 0, /group "host-3":[^]+button "m3"[^]+group "host-4"/],
+  ['placement', 0, /group "host-3":[^]+button "m3 follower"[^]+group "host-4"/],
   ['moving', 0, /attached to node-a not attached to node-b/],
   ['moving', 5, /unreachable[^]+switch "Cut off" \[checked\]/],
   ['attach-mount', 1, /Controller service received the call ControllerPublishVolume/],
@@ -105,7 +105,7 @@ const descriptions = [
   ['zones', 1, /group "pv-1"\s+- text: in zone-a[^]+node-b in zone-b/],
   ['downtime', 1, /node-a: web-0 → off, still attached\. node-b: until NotReady/],
   ['late-binding', 0, /mounted in warm-1[^]+mounted in warm-2/],
-  ['cold-start', 1, /User 1, without the pool:.+User 1, with the pool: warm-1/],
+  ['cold-start', 1, /User 1, without the pool:.+User 1, with the pool: got warm-1/],
   ['request-path', 0, /switch "node-b1 shop-1 Ready in Site B"/],
 ];
 

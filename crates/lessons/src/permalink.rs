@@ -25,7 +25,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 /// The newest version of the link format.
-pub const VERSION: u8 = 2;
+pub const VERSION: u8 = 3;
 /// The version that introduced the [`Moment`].
 const MOMENT_VERSION: u8 = 2;
 

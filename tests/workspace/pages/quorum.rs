@@ -37,7 +37,7 @@ fn member_counts(html: &str) -> [usize; 3] {
 fn initial_view_asks_the_question_and_highlights_one_site() {
     let html = figure_html("quorum", "", Lang::En);
     assert!(html.contains("Do writes continue if"));
-    assert_eq!(html.matches("domain-toggle suggested").count(), 1);
+    assert_eq!(html.matches("part suggested").count(), 1);
     assert_eq!(member_counts(&html), [3, 0, 0]);
     for role in ["verdict", "hint"] {
         assert_eq!(count(&html, "data-role", role), 1, "{role}");

@@ -112,12 +112,15 @@ const CLAIMS: &[(&str, &[&str])] = &[
     ("the file is intact", &["web-0 Running node-b"]),
     // pv-binding
     ("binds to pv-1", &["data Bound pv-1"]),
-    ("binds to pv-3", &["data Bound pv-3 RWO,RWX"]),
+    ("all 20Gi of pv-4", &["data Bound pv-4 20Gi"]),
     (
         "cannot start on node-b",
         &["web Pending", "FailedScheduling"],
     ),
-    ("PV is provisioned.", &["data Bound standard"]),
+    (
+        "so the PVC gets pv-4",
+        &["data Bound pv-4", "pv-1 Available"],
+    ),
     (
         "on a new, empty PV",
         &["data Bound standard", "pv-2 Available", "web Running"],

@@ -8,6 +8,7 @@ pub mod figure;
 pub mod late_binding;
 pub mod node_failure;
 pub mod outage;
+mod parts;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod prerender;
 pub mod pv_binding;
@@ -73,6 +74,7 @@ pub const CLUSTER: Bundle = Bundle {
         include_str!("node_failure/unreachable.css"),
         include_str!("node_failure/node_failure.css"),
         include_str!("pv_binding/pv_binding.css"),
+        include_str!("pv_binding/shelf.css"),
         include_str!("reclaim/reclaim.css"),
     ),
 };
@@ -106,7 +108,8 @@ pub const SANDBOX_QUORUM: Bundle = Bundle {
         include_str!("late_binding/cold_start.css"),
         include_str!("late_binding/host_mount.css"),
         include_str!("late_binding/steps.css"),
-        include_str!("quorum/quorum.css"),
+        include_str!("quorum/drawing.css"),
+        include_str!("quorum/controls.css"),
     ),
 };
 

@@ -2,7 +2,6 @@
 //! risk?
 
 mod bars;
-pub mod combinations;
 mod fixes;
 mod picture;
 mod quiz;

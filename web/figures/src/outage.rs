@@ -10,13 +10,14 @@ pub mod runbook;
 
 use crate::figure::motion::{Cue, Direction, Token, with_feedback_last};
 use crate::figure::{Clock, Context, Figure, Hint, State, View, failure_props, figure};
+use crate::parts::result;
 use std::sync::LazyLock;
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::outage::inquiry::{CAUSE, Click, Inquiry, SLUG, Shop};
 use tsunagu_lessons::outage::shop::{Part, Status};
 use tsunagu_lessons::outage::text::inquiry::{self as messages, Discovery, Label};
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_ui::components::{Button, Icon, Shape};
+use tsunagu_ui::components::Button;
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -149,12 +150,6 @@ const fn term(part: Part) -> Option<&'static str> {
         Part::Storage => Some("pv"),
         Part::LoadBalancer | Part::Vpn => None,
     }
-}
-
-/// Renders whether something works, with an icon.
-fn result(works: bool, text: impl Into<AttrValue>) -> Html {
-    let shape = if works { Shape::Check } else { Shape::Cross };
-    html! { <strong class="result" data-works={works.to_string()}><Icon {shape} />{ text.into() }</strong> }
 }
 
 /// Renders what monitoring shows of a cluster. Without the API, it cannot see the pod.

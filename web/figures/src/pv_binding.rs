@@ -1,11 +1,18 @@
 //! The `pv-binding` lesson: which PV does a PVC bind to, and why not the others?
+//!
+//! This module implements the editing of a PVC, which makes up the small figures and follows the
+//! puzzle.
 
 mod manifests;
-mod volumes;
+mod puzzle;
+mod shelf;
+
+pub use puzzle::FIGURE;
 
 use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_props};
 use crate::storage::Orders;
 use manifests::Manifests;
+use shelf::Shelf;
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::pv_binding::static_provisioning::{
@@ -14,9 +21,7 @@ use tsunagu_lessons::pv_binding::static_provisioning::{
 use tsunagu_lessons::pv_binding::text::{self as messages, Discovery, Label};
 use tsunagu_lessons::pv_binding::{RESTORED_VOLUME, Scene, UserAction, inspected};
 use tsunagu_model::cluster::Rule;
-use tsunagu_model::volume::AccessMode;
 use tsunagu_ui::components::FileDisk;
-use volumes::VolumeList;
 use yew::prelude::*;
 
 macro_rules! scene {
@@ -29,8 +34,6 @@ macro_rules! scene {
     };
 }
 
-/// The figure with every PV and every editable field.
-pub const FIGURE: Figure = scene!(Full, Title);
 /// The figure in which the reader edits the PVC's requested size.
 pub const SIZE: Figure = scene!(Size, SizeTitle);
 /// The figure in which the reader edits the PVC's StorageClass.
@@ -56,15 +59,8 @@ impl PvBinding {
         }
     }
 
-    /// Returns whether the fields show their values. A small figure opens with none.
-    fn has_selection(&self) -> bool {
-        !self.clicks.is_empty() || self.request.scene == Scene::Full
-    }
-
-    /// Returns whether a link has set a field that has no control, so that only Reset restores it.
-    fn has_linked_field(&self) -> bool {
-        let fields = [Field::Name, Field::VolumeMode, Field::Selector];
-        (fields.iter()).any(|&field| self.request.selected_options[field as usize] > 0)
+    fn controls(&self) -> Vec<UserAction> {
+        self.request.scene.controls(&self.clicks)
     }
 
     /// Returns the index of the PV that the reader has just clicked, if any.
@@ -119,11 +115,8 @@ impl State for PvBinding {
             Scene::Size => vec![Discovery::ExactSize, Discovery::TooSmall],
             Scene::Class => vec![Discovery::Provisioned, Discovery::NoClass],
             Scene::Node => vec![Discovery::WrongNode, Discovery::RightNode],
-            Scene::Full => vec![
-                Discovery::Outranked,
-                Discovery::SizeOnly,
-                Discovery::Unsupported,
-            ],
+            // The rounds of the puzzle are all there is to discover.
+            Scene::Full => Vec::new(),
         }
     }
 
@@ -135,14 +128,7 @@ impl State for PvBinding {
     }
 
     fn shows(&self, discovery: Discovery) -> bool {
-        let (
-            request,
-            MatchResult {
-                outcome,
-                matches,
-                pod,
-            },
-        ) = (&self.request, self.result);
+        let (request, MatchResult { outcome, pod, .. }) = (&self.request, self.result);
         !self.clicks.is_empty()
             && match discovery {
                 Discovery::ExactSize => outcome == Outcome::Bound(0),
@@ -151,26 +137,26 @@ impl State for PvBinding {
                 Discovery::NoClass => outcome == Outcome::Bound(RESTORED_VOLUME),
                 Discovery::WrongNode => pod == Err(Rule::VolumeNodeAffinityConflict),
                 Discovery::RightNode => pod.is_ok() && request.value_of(Field::Node) == "node-b",
-                Discovery::Outranked => {
-                    self.inspected() == Some(2) && matches!(matches[2], VolumeMatch::Outranked(_))
-                }
-                Discovery::SizeOnly => {
-                    outcome == Outcome::Bound(2) && matches!(matches[3], VolumeMatch::Outranked(_))
-                }
-                Discovery::Unsupported => outcome == Outcome::Pending(Rule::MultiNodeUnsupported),
             }
     }
 
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<UserAction>> {
-        let (kept, clicks) = route(discovery);
-        if self.has_linked_field() || !kept.iter().all(|field| self.request.is_unchanged_by(field))
-        {
+        let is_delayed = self.request.waits_for_consumer();
+        if discovery == Discovery::WrongNode && is_delayed {
             return None;
         }
-        let click = clicks.into_iter().find(|click| match *click {
-            UserAction::CheckVolume(index) => self.inspected() != Some(index),
-            _ => !(self.has_selection() && self.request.is_unchanged_by(click)),
-        })?;
+        let click = match discovery {
+            Discovery::ExactSize => UserAction::SetSize("10G".into()),
+            Discovery::TooSmall => UserAction::SetSize("10Gi".into()),
+            Discovery::Provisioned => UserAction::select(Field::Class, ""),
+            Discovery::NoClass => UserAction::select(Field::Class, "\"\""),
+            Discovery::RightNode if !is_delayed => {
+                UserAction::select(Field::Binding, "WaitForFirstConsumer")
+            }
+            Discovery::WrongNode | Discovery::RightNode => {
+                UserAction::select(Field::Node, "node-b")
+            }
+        };
         let label = manifests::option(&click, lang).label;
         let text = match click {
             UserAction::SelectOption(Field::Node, _) => Discovery::WrongNode,
@@ -179,81 +165,46 @@ impl State for PvBinding {
         Some(Hint::click(click, text, lang).with(&[("control", &label)]))
     }
 
-    fn restart_hint(&self, discovery: Discovery, lang: Lang) -> Hint<UserAction> {
-        let (kept, _) = route(discovery);
-        let changed = kept.iter().find(|it| !self.request.is_unchanged_by(it));
-        match changed.filter(|_| !self.has_linked_field()) {
-            Some(click) => {
-                Hint::setting(click.clone(), &manifests::option(click, lang).label, lang)
-            }
-            None => Hint::reset(lang),
-        }
-    }
-
     fn view(&self, context: &Context<UserAction>) -> View {
-        let (lang, onclick) = (context.lang, &context.on_click);
-        // The result stays hidden until the first click, so that the reader can guess it first.
-        let result = (!self.clicks.is_empty()).then_some(self.result);
+        let (lang, scene) = (context.lang, self.request.scene);
+        let result = scene.reveals(&self.clicks).then_some(self.result);
         let verdict = messages::verdict(&self.request, &self.result, &self.clicks, lang);
         let is_failure = self.outcome() != "ok" || verdict.tone == Tone::Danger;
-        let takeaway = match self.request.scene {
-            Scene::Size => Label::SizeTakeaway,
-            Scene::Class => Label::ClassTakeaway,
-            Scene::Node => Label::NodeTakeaway,
-            Scene::Full => Label::Takeaway,
+        let takeaway = match scene {
+            Scene::Size => Label::SizeTakeaway.text(lang),
+            Scene::Class => Label::ClassTakeaway.text(lang),
+            Scene::Node => Label::NodeTakeaway.text(lang),
+            Scene::Full => messages::puzzle::Label::Takeaway.text(lang),
+        };
+        let (request, controls) = (&self.request, &self.controls());
+        let manifests = Manifests {
+            request,
+            result,
+            controls,
+            context,
+        };
+        let shelf = Shelf {
+            request,
+            result,
+            controls,
+            marked: self.inspected().map(Some),
+            context,
         };
         View {
             class: classes!("pv-binding", self.is_small().then_some("small")),
             body: html! {
-                <div class="matching">
-                    <Manifests {lang} request={self.request.clone()} {result} has_selection={self.has_selection()} next={context.next.clone()} {onclick} />
-                    <VolumeList
-                        {lang}
-                        request={self.request.clone()}
-                        {result}
-                        inspected={self.inspected()}
-                        next={context.next.clone()}
-                        {onclick}
-                    />
-                    if self.request.scene == Scene::Class {
+                <div class="editor">
+                    { manifests.render() }
+                    { shelf.render() }
+                    if scene == Scene::Class {
                         { seen_by_pod(result.map(|result| result.outcome), lang) }
                     }
                 </div>
             },
             verdicts: vec![verdict_props(verdict, is_failure)],
-            takeaway: takeaway.text(lang),
+            takeaway,
             ..View::default()
         }
-    }
-}
-
-/// Returns what a discovery needs: the clicks that select the opening values that some fields must
-/// keep, and then the clicks that make the discovery.
-fn route(discovery: Discovery) -> (Vec<UserAction>, Vec<UserAction>) {
-    let size = |size: &str| UserAction::SetSize(size.into());
-    let mode = |mode: AccessMode| UserAction::SetAccessMode(mode as usize);
-    let set = |field: Field, value| {
-        let index = field.options().iter().position(|&it| it == value);
-        UserAction::SelectOption(field, index.expect("the field has this option"))
-    };
-    let [now, later] = ["Immediate", "WaitForFirstConsumer"].map(|it| set(Field::Binding, it));
-    let (once, manual) = (mode(AccessMode::ReadWriteOnce), set(Field::Class, "manual"));
-    match discovery {
-        Discovery::ExactSize => (vec![], vec![size("10G")]),
-        Discovery::TooSmall => (vec![], vec![size("10Gi")]),
-        Discovery::Provisioned => (vec![], vec![set(Field::Class, "")]),
-        Discovery::NoClass => (vec![], vec![set(Field::Class, "\"\"")]),
-        Discovery::WrongNode => (vec![now], vec![set(Field::Node, "node-b")]),
-        Discovery::RightNode => (vec![], vec![later, set(Field::Node, "node-b")]),
-        Discovery::Outranked => (
-            vec![size("10Gi"), once, manual, now],
-            vec![UserAction::CheckVolume(2)],
-        ),
-        Discovery::SizeOnly => (vec![size("10Gi"), once, manual], vec![later]),
-        Discovery::Unsupported => (
-            vec![size("10Gi")],
-            vec![set(Field::Class, ""), mode(AccessMode::ReadWriteMany)],
-        ),
     }
 }
 
@@ -280,8 +231,8 @@ fn seen_by_pod(outcome: Option<Outcome>, lang: Lang) -> Html {
 mod tests {
     use super::*;
     use crate::figure::Clock;
+    use crate::figure::Demo;
     use crate::figure::exploration::Explorable;
-    use crate::figure::{Action, Demo};
     use messages::truth;
     use std::hash::Hash;
     use std::rc::Rc;
@@ -295,7 +246,7 @@ mod tests {
 
     impl Explorable for PvBinding {
         fn clicks(&self, _: Option<&Clock>) -> Vec<UserAction> {
-            self.request.scene.controls()
+            self.controls()
         }
 
         fn situation(&self) -> impl Hash {
@@ -312,26 +263,6 @@ mod tests {
 
         fn check_hint(&self, hint: &Hint<UserAction>, after: &Self) -> Option<Check> {
             hint.check::<Discovery, _>(&self.cluster(), &after.cluster())
-        }
-
-        fn other_starts(&self) -> Vec<PvBinding> {
-            let fields = [
-                Field::Name,
-                Field::Class,
-                Field::VolumeMode,
-                Field::Selector,
-            ];
-            let mut edits = Vec::from(fields.map(|field| UserAction::SelectOption(field, 1)));
-            edits.extend([
-                UserAction::SetSize("0".into()),
-                UserAction::SetAccessMode(AccessMode::ReadOnlyMany as usize),
-            ]);
-            edits.retain(|_| !self.is_small());
-            Vec::from_iter(
-                edits
-                    .into_iter()
-                    .map(|edit| PvBinding::new(Scene::Full, vec![edit])),
-            )
         }
 
         fn is_solved(&self) -> bool {
@@ -353,17 +284,10 @@ mod tests {
     }
 
     #[test]
-    fn a_field_that_hides_every_discovery_is_offered_as_the_next_thing_to_see() {
-        let [too_large, fitting] = ["50Gi", "10Gi"].map(|size| UserAction::SetSize(size.into()));
-        let demo = Demo::after(PvBinding::new(Scene::Full, Vec::new()), [too_large]);
-        assert_eq!(demo.suggestion(), Some(Action::Click(fitting)));
-    }
-
-    #[test]
     fn a_small_figure_has_at_most_four_controls() {
         for scene in Scene::ALL {
             assert!(
-                scene == Scene::Full || scene.controls().len() <= 4,
+                scene == Scene::Full || scene.controls(&[]).len() <= 4,
                 "{scene:?}"
             );
         }

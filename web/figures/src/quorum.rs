@@ -4,27 +4,32 @@
 //! submodules implement the lesson's other figures.
 
 mod diagram;
-mod failures;
+mod drawing;
+mod failure_picture;
+mod flow;
+mod journey;
 pub mod majority;
+mod member;
 pub mod partition;
-mod picture;
 pub mod placement;
+mod route;
 pub mod slow_vpn;
 pub mod tables;
 mod votes;
 
 pub use diagram::ClickTarget;
-pub use failures::FailurePicture;
+pub use failure_picture::FailurePicture;
 
-use crate::figure::{Context, Figure, Hint, State, View, figure, verdict_props};
-use crate::terminal::prompted;
-use std::rc::Rc;
+use crate::figure::motion::Cue;
+use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_props};
+use drawing::EverySwitch;
+use flow::{Flow, half_speed};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::Verdict;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::quorum::text::{self as messages, Discovery, HintText, Label};
+use tsunagu_lessons::quorum::text::{self as messages, Discovery, HintText, Label, election};
 use tsunagu_lessons::quorum::{
-    FigureState, Plan, Preset, PreviousPlacement, SLUG, WriteAvailability,
+    FigureState, Phase, Plan, Preset, PreviousPlacement, SLUG, WriteAvailability,
 };
 use tsunagu_model::quorum::{Command, DomainKind, Domains, World};
 use tsunagu_model::{Step, Timeline};
@@ -34,6 +39,9 @@ use yew::prelude::*;
 
 /// The figure in which the reader fails sites, hosts and links.
 pub const FIGURE: Figure = figure!(SLUG, Label::Title, Quorum::opening());
+
+/// The source of the writes in the drawing.
+const CLIENT: &str = "kubectl apply";
 
 /// The selectable placements, in the order in which they are offered.
 const PLACEMENTS: [Preset; 4] = [
@@ -75,12 +83,19 @@ struct Quorum {
     failures: Vec<String>,
     /// The placements in which the reader has already caused a failure.
     tried: Vec<Preset>,
+    flow: Flow,
 }
 
 impl Quorum {
     fn opening() -> Quorum {
+        Quorum::new(Plan::from_preset(Preset::TwoSites))
+    }
+
+    fn new(plan: Plan) -> Quorum {
+        let timeline = plan.replay([]);
         Quorum {
-            timeline: Plan::from_preset(Preset::TwoSites).replay([]),
+            flow: Flow::new(phases(timeline.now())),
+            timeline,
             previous: None,
             failures: Vec::new(),
             tried: Vec::new(),
@@ -144,6 +159,11 @@ impl Quorum {
     }
 }
 
+/// Returns the phases of the last command.
+fn phases(world: &World) -> Vec<Phase> {
+    Phase::leading_to(world, world.write_pause())
+}
+
 impl State for Quorum {
     type Click = Click;
     type Discovery = Discovery;
@@ -165,16 +185,20 @@ impl State for Quorum {
             previous,
         } = FigureState::parse_permalink(body)?;
         let mut state = Quorum {
-            timeline: plan.replay([]),
             previous,
-            failures: Vec::new(),
             tried: self.tried.clone(),
+            ..Quorum::new(plan)
         };
         state.mark_tried(previous.map(|previous| previous.preset));
         for command in commands {
             state.run(command);
         }
+        state.flow = self.flow.followed_by(phases(state.world()));
         Ok(state)
+    }
+
+    fn interrupt(&mut self, clock: &Clock) {
+        self.flow.interrupt(clock);
     }
 
     fn apply(&mut self, click: Click) {
@@ -183,9 +207,21 @@ impl State for Quorum {
             Click::Toggle(target) => {
                 self.failures.clear();
                 self.run(target.toggle(self.world().failed()));
+                self.flow = self.flow.followed_by(phases(self.world()));
             }
-            Click::Choose(preset) => self.choose(preset),
+            Click::Choose(preset) => {
+                self.choose(preset);
+                self.flow = Flow::new(phases(self.world()));
+            }
         }
+    }
+
+    fn clock(&self) -> Option<Clock> {
+        Some(self.flow.clock(half_speed, self.timeline.past().is_empty()))
+    }
+
+    fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {
+        self.flow.cues(playback)
     }
 
     fn outcome(&self) -> &'static str {
@@ -274,6 +310,13 @@ impl State for Quorum {
         let suggested_placement = PLACEMENTS
             .iter()
             .position(|&preset| context.next == Some(Click::Choose(preset)));
+        let clock = context.clock.as_ref();
+        let switches = EverySwitch {
+            suggested: suggested_domain,
+            onclick: context.on_click.reform(Click::Toggle),
+            marks_leader: true,
+        };
+        let verdict = election::verdict(self.flow.phase(clock), lang);
         let is_failure = world.leader().is_none() || self.outcome() != "ok";
         View {
             class: "quorum".into(),
@@ -284,7 +327,7 @@ impl State for Quorum {
                 ),
                 (
                     "data-leader",
-                    world.leader().map(|id| picture::member_name(world, id)),
+                    world.leader().map(|id| member::member_name(world, id)),
                 ),
             ],
             body: html! {
@@ -298,16 +341,13 @@ impl State for Quorum {
                         suggested={suggested_placement}
                         onchoose={context.on_click.reform(|index: usize| Click::Choose(PLACEMENTS[index]))}
                     />
-                    <FailurePicture
-                        {lang}
-                        world={Rc::new(world.clone())}
-                        next={suggested_domain}
-                        onclick={context.on_click.reform(Click::Toggle)}
-                    />
+                    { self.flow.render(CLIENT, &switches, clock, lang) }
                 </>
             },
-            verdicts: vec![verdict_props(self.verdict(lang), is_failure)],
-            evidence: failed_write(world, true).as_ref().map(prompted),
+            verdicts: vec![verdict_props(
+                verdict.unwrap_or_else(|| self.verdict(lang)),
+                is_failure,
+            )],
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }
@@ -317,7 +357,6 @@ impl State for Quorum {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::Clock;
     use crate::figure::exploration::Explorable;
     use diagram::Diagram;
     use std::hash::Hash;
@@ -358,11 +397,10 @@ mod tests {
             )
         }
 
-        fn check_verdict(&self, _: Option<&Clock>) -> Vec<Check> {
-            truth::check(
-                self.world(),
-                self.previous.map(PreviousPlacement::world).as_ref(),
-            )
+        fn check_verdict(&self, clock: Option<&Clock>) -> Vec<Check> {
+            let before = self.previous.map(PreviousPlacement::world);
+            election::check(self.flow.phase(clock))
+                .unwrap_or_else(|| truth::check(self.world(), before.as_ref()))
         }
 
         fn check_hint(&self, hint: &Hint<Click>, after: &Self) -> Option<Check> {

@@ -11,6 +11,7 @@ pub fn stylesheet(bundles: &[Bundle]) -> String {
         BASE_STYLE,
         include_str!("figure/figure.css"),
         include_str!("storage.css"),
+        include_str!("parts.css"),
     ];
     let own = bundles.iter().map(|bundle| bundle.style);
     shared.into_iter().chain(own).collect()

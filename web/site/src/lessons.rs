@@ -76,10 +76,7 @@ pub const LESSONS: &[Lesson] = &[
         thumbnail: include_str!("../thumbnails/node-failure.svg"),
         question: SiteText::NodeFailureQuestion,
         rules: rules!(&WAIT_RULES, tsunagu_cluster_text::rule),
-        tables: &[Table {
-            name: "combinations",
-            view: node_failure::combinations::view,
-        }],
+        tables: &[],
     },
     Lesson {
         slug: pv_binding::FIGURE.slug,
@@ -145,10 +142,6 @@ pub const LESSONS: &[Lesson] = &[
             Table {
                 name: "answers",
                 view: quorum::tables::answers,
-            },
-            Table {
-                name: "functions",
-                view: quorum::tables::functions,
             },
         ],
     },

@@ -17,17 +17,19 @@ pub(crate) fn expected(scene: Scene, body: &str) -> Result<Expected, LinkError> 
         let value = request.value_of(field);
         expected.count(
             format!("[data-kind={kind}] [data-value={value}]:checked"),
-            has_pod && (scene == Scene::Full || !actions.is_empty()),
+            has_pod
+                && scene.puzzle(&actions).is_none()
+                && (scene == Scene::Full || !actions.is_empty()),
         );
     }
-    // The figure hides the binding result until the first click.
-    if actions.is_empty() {
+    // The figure hides the binding result until the first click, or the bet.
+    if !scene.reveals(&actions) {
         expected.none("[data-volume]:not([data-outcome=not-checked])");
         expected.none("[data-phase]");
         return Ok(expected);
     }
 
-    for &index in scene.volumes() {
+    for &index in request.shelf {
         let volume = &VOLUMES[index];
         let outcome = match result.matches[index] {
             VolumeMatch::NotChecked => "not-checked",

@@ -48,11 +48,7 @@ pub(crate) fn majority(body: &str) -> Result<Expected, LinkError> {
     let world = SingleFailure::parse_permalink(body)?.world();
     let mut expected = Expected::default();
     expect_votes(&mut expected, world.votes());
-    expected.count("[data-state=down]", 3 - world.voters_up().len());
-    expected.count(
-        "[data-figure]:has([data-state=writes])",
-        world.leader().is_some(),
-    );
+    expect_members(&mut expected, &world);
     Ok(expected)
 }
 
@@ -77,12 +73,12 @@ pub(crate) fn partition(body: &str) -> Result<Expected, LinkError> {
         "[data-member=m3][data-state=stale] .crown",
         stage.is_some_and(|stage| stage < Stage::SteppedDown),
     );
-    let steps_done = match state.outcome {
-        // A committed write has completed all three steps: forwarding, replication and commit.
-        Outcome::Committed(_) => 3,
-        _ => stage.map_or(0, |stage| stage as usize + 1),
+    let steps = match (&state.outcome, stage) {
+        // A write has three steps: forwarding, replication and commit.
+        (Outcome::Committed(_), _) | (_, None) => 3,
+        (_, Some(stage)) => stage as usize + 1,
     };
-    expected.count(".steps li", steps_done);
+    expected.count(".steps li", steps);
     Ok(expected)
 }
 
@@ -92,18 +88,20 @@ pub(crate) fn placement(body: &str) -> Result<Expected, LinkError> {
     let placement = world.placement();
 
     let mut expected = Expected::default();
-    let (_, votes_left) = layout.worst_site_failure();
-    expect_votes(&mut expected, votes_left);
+    expect_votes(&mut expected, world.votes());
     expected.count("[data-state=learner]", placement.learners().len());
     for (id, domain) in placement.domain_ids().iter().zip(placement.domains()) {
-        let card = format!("[data-domain={}]", domain.name);
+        let name = &domain.name;
         let stops_writes = placement
             .possible_leaders(Domains::singleton(id))
             .is_empty();
-        expected.count(format!("{card} > header .single-point"), stops_writes);
+        expected.count(
+            format!("[data-domain={name}] > .single-point"),
+            stops_writes,
+        );
         for member in placement.members() {
             expected.count(
-                format!("{card} [data-member={}]", member.name),
+                format!("[aria-label={name}] [data-member={}]", member.name),
                 member.dependencies.requires(id),
             );
         }
@@ -131,5 +129,5 @@ fn expect_members(expected: &mut Expected, world: &World) {
 fn expect_votes(expected: &mut Expected, votes: VoteCount) {
     expected.count(".votes li", votes.total);
     expected.count(".votes .connected", votes.connected.len());
-    expected.one(format!(".votes li:nth-child({}) .needed", votes.needed));
+    expected.one(format!(".votes li:nth-child({}).needed", votes.needed));
 }

@@ -45,7 +45,6 @@ texts! {
         Failure: "障害の種類", "Failure";
         Power: "電源断", "Power loss";
         Network: "通信断", "Network loss";
-        Combinations: "表を見る（答えを含む）", "Show the table (includes the answer)";
 
         // The timeline.
         StillRunning: "応答はないが実行中", "unreachable, still running";
@@ -70,7 +69,6 @@ texts! {
         DeleteNode: "Node を削除", "Delete Node";
         PowerOn: "電源を入れる", "Power it on";
         Reconnect: "再接続する", "Reconnect it";
-        Repair: "ノードを復帰", "Bring it back";
         Uncertain: "間に合えば", "maybe";
         NotNeeded: "不要", "not needed";
         OneWriter: "二重書き込みなし", "no second writer";

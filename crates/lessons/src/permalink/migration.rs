@@ -6,7 +6,7 @@
 use super::{LinkError, read, write};
 use crate::late_binding::cold_start;
 use crate::outage::request_path;
-use crate::quorum;
+use crate::quorum::{self, majority};
 use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -16,6 +16,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 /// Returns the version that introduced the current encoding of a figure's state.
 pub(super) fn body_version(figure: &str) -> u8 {
     match figure {
+        majority::SLUG => 3,
         request_path::SLUG | cold_start::SLUG | quorum::SLUG => 2,
         _ => 1,
     }
@@ -27,6 +28,7 @@ pub(super) fn upgrade(figure: &str, version: u8, body: &str) -> Result<String, L
         (request_path::SLUG, 1) => request_path_from_1(body),
         (cold_start::SLUG, 1) => cold_start_from_1(body),
         (quorum::SLUG, 1) => quorum_from_1(body),
+        (majority::SLUG, 1 | 2) => majority_from_1(body),
         _ => Ok(body.into()),
     }
 }
@@ -83,6 +85,11 @@ fn quorum_from_1(body: &str) -> Result<String, LinkError> {
         .map_err(|_| LinkError::InvalidState)?;
     bytes.push(0);
     Ok(URL_SAFE_NO_PAD.encode(bytes))
+}
+
+/// Version 3 adds the leader before the failure, which used to be the first member.
+fn majority_from_1(body: &str) -> Result<String, LinkError> {
+    Ok(write(&(read::<Option<u8>>(body)?, Some(0_u8))))
 }
 
 #[cfg(test)]

@@ -47,8 +47,8 @@ const DEFAULT_VOLUME: StaticVolume = StaticVolume {
     claim: None,
 };
 
-/// The PVs of the lesson, smallest first.
-pub const VOLUMES: [StaticVolume; 5] = [
+/// The PVs of the lesson. Links refer to them by index.
+pub const VOLUMES: [StaticVolume; 6] = [
     StaticVolume {
         name: "pv-1",
         size: "10G",
@@ -77,6 +77,12 @@ pub const VOLUMES: [StaticVolume; 5] = [
         name: "pv-5",
         size: "30Gi",
         claim: Some("db"),
+        ..DEFAULT_VOLUME
+    },
+    // The puzzle has this in place of the other pv-3, so that access modes play no part in it.
+    StaticVolume {
+        name: "pv-3",
+        size: "40Gi",
         ..DEFAULT_VOLUME
     },
 ];
@@ -173,8 +179,10 @@ enum BindingOption {
 /// The reader's input: a PVC, its StorageClass and the pod that uses it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
-    /// The figure, which determines the PVs that exist.
+    /// The figure.
     pub scene: Scene,
+    /// The indexes in [`VOLUMES`] of the PVs that exist.
+    pub shelf: &'static [usize],
     /// `resources.requests.storage`, exactly as typed.
     pub size: String,
     /// `accessModes`
@@ -187,6 +195,7 @@ impl Default for Request {
     fn default() -> Request {
         Request {
             scene: Scene::Full,
+            shelf: Scene::Full.volumes(),
             size: "10Gi".into(),
             modes: AccessMode::ReadWriteOnce.into(),
             selected_options: [0; Field::ALL.len()],
@@ -234,7 +243,7 @@ pub enum Outcome {
 /// The result of matching one PV against the PVC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VolumeMatch {
-    /// The PV was not checked, because the PVC is invalid or the PV does not exist in this scene.
+    /// The PV was not checked, because the PVC is invalid or the PV is not on the shelf.
     NotChecked,
     /// The PVC binds to this PV.
     Chosen,
@@ -356,7 +365,7 @@ impl Request {
             .iter()
             .map(|volume| Volume::new(volume.spec()))
             .collect();
-        let existing = self.scene.volumes();
+        let existing = self.shelf;
         let all_volumes = || {
             existing
                 .iter()
@@ -453,7 +462,7 @@ impl Request {
         Quantity::parse(self.size.trim())
     }
 
-    /// Returns a two-node cluster with the scene's PVs, before the PVC is created.
+    /// Returns a two-node cluster with the PVs of the shelf, before the PVC is created.
     #[must_use]
     pub fn cluster(&self) -> World {
         let class = |name, driver| StorageClass {
@@ -479,8 +488,7 @@ impl Request {
                 .map(|&name| NodeSpec::new(Name::new_unchecked(name)))
                 .collect(),
             volumes: self
-                .scene
-                .volumes()
+                .shelf
                 .iter()
                 .map(|&index| VOLUMES[index].spec())
                 .collect(),

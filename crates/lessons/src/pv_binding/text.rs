@@ -1,5 +1,6 @@
 //! Messages for the `pv-binding` lesson.
 
+pub mod puzzle;
 pub mod truth;
 
 use crate::Verdict;
@@ -17,13 +18,10 @@ texts! {
     /// A label without placeholders.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "バインド先はどの PV？", "Which PV does this PVC bind to?";
+        Title: "選ばれる PV は？", "Which PV does it get?";
         SizeTitle: "その PV で足りる？", "Is the PV large enough?";
         ClassTitle: "復元した注文は見える？", "Will the pod see the restored orders?";
         NodeTitle: "Pod はその PV を使える？", "Can the pod reach its PV?";
-        Takeaway:
-            "優先順位は volumeBindingMode で、新しく作れるかは StorageClass で決まる。",
-            "The binding mode ranks the PVs that match. The class limits what can be provisioned.";
         SizeTakeaway:
             "PVC は、要求以上の大きさの PV を丸ごと使う。G と Gi は別の単位だ。",
             "A PVC gets one whole PV that is large enough. G is not Gi.";
@@ -39,8 +37,12 @@ texts! {
         Volumes: "PV", "PVs";
         Omitted: "省略", "omitted";
         NoClass: "クラスなし", "no class";
-        Unused: "使われない", "not used";
+        Unused: "なし", "none";
         NewVolume: "新しい PV", "a new PV";
+        Empty: "中身は空", "empty";
+        Orders: "注文データ", "your orders";
+        OnlyOn: "{node} 専用", "{node} only";
+        ReservedBy: "{claim} が予約", "held for {claim}";
     }
 }
 
@@ -65,13 +67,6 @@ texts! {
         RightNode:
             "バインドを待つ場合と比べよう。「{control}」を選ぶと、どの PV になるだろう。",
             "Now delay the binding. Which PV does “{control}” pick?";
-        Outranked:
-            "条件に合う中で最も小さいのは「{control}」だ。押して順位を確かめよう。",
-            "“{control}” is the smallest PV that matches. Click it to see how it ranks.";
-        SizeOnly: "「{control}」では、選び方が変わる。", "“{control}” ranks PVs differently.";
-        Unsupported:
-            "デフォルトのクラスは共有用の PV を作れるだろうか。「{control}」を選ぼう。",
-            "Can the default class provision a shared PV? Choose “{control}”.";
     }
 }
 
@@ -79,10 +74,11 @@ texts! {
     /// The short note shown next to a PV.
     enum Note {
         Chosen: "バインド先", "bound";
-        Outranked: "合うが、順位が下", "matches, ranks lower";
+        Larger: "最小ではない", "not smallest";
+        Outranked: "順位が下", "ranks lower";
         TooSmall: "容量不足", "too small";
         WrongClass: "クラスが違う", "wrong class";
-        WrongVolumeMode: "volumeMode が違う", "wrong volumeMode";
+        WrongVolumeMode: "volumeMode 違い", "wrong volumeMode";
         ModeMissing: "モードが違う", "wrong access mode";
         LabelMissing: "ラベルがない", "label missing";
         Reserved: "予約済み", "reserved";
@@ -220,6 +216,7 @@ pub fn note(volume_match: VolumeMatch, lang: Lang) -> &'static str {
     let note = match volume_match {
         VolumeMatch::NotChecked => return "",
         VolumeMatch::Chosen => Note::Chosen,
+        VolumeMatch::Outranked(Preference::Smaller) => Note::Larger,
         VolumeMatch::Outranked(_) => Note::Outranked,
         VolumeMatch::Mismatch(rule) => match rule {
             Rule::VolumeTooSmall => Note::TooSmall,

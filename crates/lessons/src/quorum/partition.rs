@@ -4,8 +4,8 @@
 //! The simulator completes an election within one command. [`Failover`] splits it into stages that
 //! the reader can step through.
 
-use super::MemberStatus;
 use super::examples::PlacementSpec;
+use super::{MemberStatus, Phase};
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -64,7 +64,7 @@ impl Side {
 pub enum Click {
     /// Transfers leadership to a member.
     MoveLeader(MemberId),
-    /// Writes through a member on this side, preferring the leader.
+    /// Switches to the client on this side, which writes through a member, preferring the leader.
     Write(Side),
     /// Cuts or repairs the VPN.
     ToggleVpn,
@@ -169,8 +169,10 @@ pub struct Partition {
     pub failover: Option<Failover>,
     /// The result of the last click.
     pub outcome: Outcome,
-    /// The cluster just before the VPN was cut, from which each stage is derived.
-    before_cut: World,
+    /// The side from which the client writes.
+    pub client: Side,
+    /// The cluster and the client just before the VPN was cut, from which each stage is derived.
+    before_cut: (World, Side),
 }
 
 impl Partition {
@@ -180,10 +182,11 @@ impl Partition {
         let world = World::new(PLACEMENT.build(), Settings::default(), None);
         let world = world.expect("only an explicit leader can be invalid");
         let mut partition = Partition {
-            before_cut: world.clone(),
+            before_cut: (world.clone(), Side::Majority),
             world,
             failover: None,
             outcome: Outcome::Initial,
+            client: Side::Majority,
         };
         for &click in clicks {
             partition.outcome = partition
@@ -214,12 +217,43 @@ impl Partition {
     /// Returns the status of a member at the current stage.
     #[must_use]
     pub fn status(&self, id: MemberId) -> MemberStatus {
-        match self.failover {
+        self.status_in(self.failover, id)
+    }
+
+    fn status_in(&self, failover: Option<Failover>, id: MemberId) -> MemberStatus {
+        match failover {
             Some(failover) if id == failover.old_leader && failover.stage < Stage::SteppedDown => {
                 MemberStatus::IsolatedLeader
             }
             Some(failover) if failover.stage < Stage::Elected => MemberStatus::Leaderless,
             _ => MemberStatus::of(&self.world, id),
+        }
+    }
+
+    /// Returns one phase for each [`Stage`] of the failover or, without one, the only phase.
+    #[must_use]
+    pub fn phases(&self) -> Vec<Phase> {
+        let phase = |failover: Option<Failover>| {
+            let time = failover.and_then(|it| it.time_of(it.stage));
+            let start = time.map_or(Millis::ZERO, |time| time.typical);
+            let mut phase = Phase::new(start, &self.world, |id| self.status_in(failover, id));
+            phase.via = Some(self.via());
+            phase
+        };
+        let Some(failover) = self.failover else {
+            return [phase(None)].into();
+        };
+        let at = |stage| phase(Some(Failover { stage, ..failover }));
+        Stage::ALL.map(at).into()
+    }
+
+    /// Returns the member that receives the client's writes.
+    fn via(&self) -> MemberId {
+        let leader = self.leader();
+        if Side::of(leader) == self.client {
+            leader
+        } else {
+            self.client.first_member()
         }
     }
 
@@ -234,6 +268,9 @@ impl Partition {
     }
 
     fn apply(&mut self, click: Click) -> Result<Outcome, Rejection> {
+        if let Click::Write(side) = click {
+            self.client = side;
+        }
         let stage = self.failover.map(|failover| failover.stage);
         match click {
             Click::Write(_) | Click::MoveLeader(_) if stage == Some(Stage::Cut) => {
@@ -244,7 +281,7 @@ impl Partition {
                 Ok(Outcome::Stalled(click))
             }
             Click::ToggleVpn if stage == Some(Stage::Cut) => {
-                self.world = self.before_cut.clone();
+                self.world = self.before_cut.0.clone();
                 self.failover = None;
                 Ok(Outcome::RepairedInTime)
             }
@@ -252,7 +289,7 @@ impl Partition {
                 self.world.apply(&Command::MoveLeader(member))?;
                 Ok(Outcome::LeaderMoved)
             }
-            Click::Write(side) => self.write(side).map(Outcome::Committed),
+            Click::Write(_) => self.write().map(Outcome::Committed),
             Click::ToggleVpn if self.is_cut() => {
                 self.world.apply(&Command::Repair(self.vpn()))?;
                 self.failover = None;
@@ -262,7 +299,7 @@ impl Partition {
             Click::Seek(stage) if self.failover.is_some() => {
                 // Going back undoes what the reader has done since the cut.
                 if self.failover.is_some_and(|it| stage < it.stage) {
-                    self.world = self.before_cut.clone();
+                    (self.world, self.client) = self.before_cut.clone();
                     self.cut()?;
                 }
                 self.failover = self.failover.map(|failover| Failover { stage, ..failover });
@@ -272,13 +309,8 @@ impl Partition {
         }
     }
 
-    fn write(&mut self, side: Side) -> Result<Commit, Rejection> {
-        let leader = self.leader();
-        let via = if Side::of(leader) == side {
-            leader
-        } else {
-            side.first_member()
-        };
+    fn write(&mut self) -> Result<Commit, Rejection> {
+        let (leader, via) = (self.leader(), self.via());
         self.world.apply(&Command::Write {
             via,
             replicate_to: None,
@@ -294,7 +326,7 @@ impl Partition {
 
     fn cut(&mut self) -> Result<Outcome, Rejection> {
         let old_leader = self.leader();
-        self.before_cut = self.world.clone();
+        self.before_cut = (self.world.clone(), self.client);
         self.world.apply(&Command::Fail(self.vpn()))?;
         if self.leader() == old_leader {
             return Ok(Outcome::LeaderKept);
@@ -429,6 +461,20 @@ mod tests {
         let leader = |clicks: &[Click]| Partition::replay(&[&moved, clicks].concat()).leader();
         assert_eq!(leader(&[Seek(Stage::SteppedDown)]), m2);
         assert_ne!(leader(&[Seek(Stage::Cut), Seek(Stage::Elected)]), m2);
+    }
+
+    #[test]
+    fn going_back_returns_the_client_to_where_it_was_at_the_cut() {
+        let m3 = Minority.first_member();
+        let mut clicks = Vec::from([
+            MoveLeader(m3),
+            ToggleVpn,
+            Seek(Stage::SteppedDown),
+            Write(Minority),
+        ]);
+        assert_eq!(Partition::replay(&clicks).client, Minority);
+        clicks.push(Seek(Stage::Cut));
+        assert_eq!(Partition::replay(&clicks).client, Majority);
     }
 
     #[test]

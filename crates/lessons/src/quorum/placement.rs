@@ -1,20 +1,31 @@
-//! The `placement` figure: the reader moves members between five hosts in three sites, and sees
-//! the single points of failure. The links between the sites are assumed to stay up.
+//! The `placement` figure: the reader moves members between five hosts in three sites, and the
+//! cluster then suffers each single failure in turn.
 
+use super::Phase;
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
+use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
+use tsunagu_model::Model;
 use tsunagu_model::quorum::{
-    Dependencies, Domain, DomainId, DomainKind, Domains, Member, MemberId, Numbered, Placement,
-    Settings, VoteCount, World,
+    Command, Dependencies, Domain, DomainId, DomainKind, Domains, Link, LinkEnds, Member, MemberId,
+    Numbered, Placement, Settings, VoteCount, World,
 };
+use tsunagu_model::time::Millis;
 use tsunagu_model::variants;
 
 /// The figure's name in permalinks.
 pub const SLUG: &str = "placement";
 
 const SITES: [&str; 3] = ["site-a", "site-b", "site-c"];
+
+/// The link between each pair of sites, with their indexes in [`SITES`].
+const LINKS: [(&str, [u8; 2]); 3] = [
+    ("line-ab", [0, 1]),
+    ("line-bc", [1, 2]),
+    ("line-ac", [0, 2]),
+];
 
 const MEMBER_NAMES: [&str; 4] = ["m1", "m2", "m3", "m4"];
 
@@ -56,7 +67,7 @@ impl Host {
     /// Returns the host's own failure domain.
     #[must_use]
     pub fn domain(self) -> DomainId {
-        // `Layout::placement` lists the sites first, followed by the hosts.
+        // `Layout::placement` lists the sites first, followed by the hosts and the links.
         DomainId::numbered(SITES.len() as u8 + self as u8)
     }
 
@@ -174,9 +185,33 @@ impl Layout {
             .expect("only an explicit leader can be invalid")
     }
 
-    /// Returns the sites and hosts whose failure alone stops writes.
+    /// Returns a phase for each failure that takes a member down or cuts members apart, and then
+    /// one in which nothing is down. Each failure hits the healthy cluster, and its phase starts
+    /// after any election.
     #[must_use]
-    pub fn single_points(self) -> Domains {
+    pub fn trials(self) -> Vec<Phase> {
+        let healthy = self.world();
+        let after = |domain| {
+            let mut world = healthy.clone();
+            world
+                .apply(&Command::Fail(Domains::singleton(domain)))
+                .ok()?;
+            (world.reachability() != healthy.reachability()).then_some(world)
+        };
+        let domains = healthy.placement().domain_ids().iter();
+        let worlds = domains.filter_map(after).chain([healthy.clone()]);
+        let mut start = Millis::ZERO;
+        let trial = |world: World| {
+            let phase = Phase::settled(start, &world);
+            // A failure that stops writes lasts longer, so that they pile up.
+            start += Millis::secs(if world.leader().is_some() { 1 } else { 2 });
+            phase
+        };
+        worlds.map(trial).collect()
+    }
+
+    /// Returns the failure domains whose failure alone stops writes.
+    fn single_points(self) -> Domains {
         let max_cut_size = 1;
         let cuts = self.placement().minimal_cuts(Domains::EMPTY, max_cut_size);
         cuts.into_iter().fold(Domains::EMPTY, Domains::union)
@@ -248,15 +283,24 @@ impl Layout {
                 Member::voter(name, dependencies)
             }
         });
-        let domains = sites.into_iter().chain(hosts).collect();
-        Placement::new(domains, members.collect(), [].into()).expect("every layout is valid")
+        let mut domains = Vec::from_iter(sites.into_iter().chain(hosts));
+        let links = LINKS.map(|(name, ends)| {
+            let [a, b] = ends.map(DomainId::numbered);
+            let id = DomainId::numbered(domains.len() as u8);
+            domains.push(domain(name, DomainKind::Link));
+            Link {
+                ends: LinkEnds::Domains(a, b),
+                dependencies: Dependencies::all([id]),
+                round_trip: Millis::ZERO,
+            }
+        });
+        Placement::new(domains, members.collect(), links.into()).expect("every layout is valid")
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use alloc::vec::Vec;
 
     /// Returns every layout of three members.
     fn layouts() -> Vec<Layout> {
@@ -266,6 +310,17 @@ mod tests {
             layouts = layouts.into_iter().flat_map(moves).collect();
         }
         layouts
+    }
+
+    #[test]
+    fn the_trials_find_every_single_point_of_failure() {
+        for layout in layouts() {
+            for layout in FourthMember::ALL.map(|fourth| layout.with_fourth(fourth)) {
+                let fatal = (layout.trials().into_iter()).filter(|it| it.committer().is_none());
+                let found = fatal.fold(Domains::EMPTY, |all, it| all.union(it.world.failed()));
+                assert_eq!(found, layout.single_points(), "{layout:?}");
+            }
+        }
     }
 
     #[test]

@@ -3,8 +3,8 @@
 //! The members m1 and m2 are in one site, and m3 is across the VPN. When the leader m1 fails, m2
 //! needs the vote of m3 to succeed it.
 
-use super::MemberStatus;
 use super::examples::PlacementSpec;
+use super::{MemberStatus, Phase};
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec;
@@ -28,14 +28,23 @@ pub const ROUND_TRIPS: [Millis; 7] = [
     Millis(2000),
 ];
 
+/// The host of m1, which leads at first.
+pub const LEADER_HOST: &str = "host-1";
+
 const PLACEMENT: PlacementSpec = PlacementSpec {
     domains: &[
         ("site-a", DomainKind::Site),
         ("site-b", DomainKind::Site),
         ("vpn", DomainKind::Link),
-        ("host-1", DomainKind::Host),
+        (LEADER_HOST, DomainKind::Host),
+        ("host-2", DomainKind::Host),
+        ("host-3", DomainKind::Host),
     ],
-    voters: &[&["site-a", "host-1"], &["site-a"], &["site-b"]],
+    voters: &[
+        &["site-a", LEADER_HOST],
+        &["site-a", "host-2"],
+        &["site-b", "host-3"],
+    ],
     links: &[("site-a", "site-b", &["vpn"])],
 };
 
@@ -50,20 +59,6 @@ pub enum Stage {
     Retry,
     /// The final state: there is a leader or, if the VPN is too slow, elections keep failing.
     Result,
-}
-
-/// A message between two members, which is answered at once.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Message {
-    /// When it is sent, counted from the start of the playback like the times in
-    /// [`SlowVpn::stages`].
-    pub at: Millis,
-    /// The sender.
-    pub from: MemberId,
-    /// The receiver.
-    pub to: MemberId,
-    /// Whether it is a heartbeat. Otherwise, it asks for a vote.
-    pub is_heartbeat: bool,
 }
 
 /// The reader's choices.
@@ -86,7 +81,7 @@ impl SlowVpn {
     #[must_use]
     pub fn world(self) -> World {
         let placement = PLACEMENT.build_with(self.round_trip());
-        let host = placement.domains_of_kind(DomainKind::Host);
+        let host = placement.domain_named(LEADER_HOST).into_iter().collect();
         let leader = Some(MemberId::numbered(0));
         let mut world = World::new(placement, Settings::default(), leader).expect("m1 can lead");
         if self.is_leader_down {
@@ -134,40 +129,34 @@ impl SlowVpn {
         stages
     }
 
-    /// Returns the heartbeats and vote requests that are sent before `end`.
+    /// Returns one phase for each of the [`stages`](SlowVpn::stages).
     #[must_use]
-    pub fn messages(self, end: Millis) -> Vec<Message> {
-        let (world, timers, stages) = (self.world(), Settings::default().timers, self.stages());
-        let mut messages = Vec::new();
-        let mut repeat = |start: Millis, until: Millis, interval: Millis, is_heartbeat| {
-            let from = world.leader().expect("two members are up");
-            for at in (start.0..until.0).step_by(interval.0 as usize).map(Millis) {
-                let receivers = world.voters_up().iter().filter(|&to| to != from);
-                messages.extend(receivers.map(|to| Message {
-                    at,
-                    from,
-                    to,
-                    is_heartbeat,
-                }));
-            }
+    pub fn phases(self) -> Vec<Phase> {
+        let world = self.world();
+        let phase = |(start, stage)| Phase::new(start, &world, |id| self.status(id, stage));
+        self.stages().into_iter().map(phase).collect()
+    }
+
+    /// Returns the times before `end` at which m2 asks m3 for its vote.
+    pub fn vote_requests(self, end: Millis) -> impl Iterator<Item = Millis> {
+        let (timeout, stages) = (Settings::default().timers.election, self.stages());
+        let (until, interval) = match self.margin() {
+            LinkMargin::Exceeded => (end, timeout),
+            _ => (stages[stages.len() - 1].0, self.round_trip()),
         };
-        if self.margin() == LinkMargin::Exceeded {
-            repeat(timers.election, end, timers.election, false);
-        } else {
-            let (elected, _) = stages[stages.len() - 1];
-            repeat(timers.election, elected, self.round_trip(), false);
-            repeat(elected, end, timers.heartbeat, true);
-        }
-        messages
+        (timeout.0..until.0)
+            .step_by(interval.0 as usize)
+            .map(Millis)
     }
 
     /// Returns the status of a member.
     #[must_use]
     pub fn status(self, id: MemberId, stage: Stage) -> MemberStatus {
-        let has_leader = stage == Stage::Result && self.margin() != LinkMargin::Exceeded;
-        match MemberStatus::of(&self.world(), id) {
-            status if has_leader || status == MemberStatus::Down => status,
-            _ => MemberStatus::Leaderless,
+        let status = MemberStatus::of(&self.world(), id);
+        match stage {
+            Stage::Result if self.margin() != LinkMargin::Exceeded => status,
+            Stage::Silence if status != MemberStatus::Down => MemberStatus::Leaderless,
+            _ => status.during_election(),
         }
     }
 

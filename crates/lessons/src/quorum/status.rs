@@ -12,6 +12,8 @@ pub enum MemberStatus {
     Follower,
     /// A leader that has lost quorum but has not stepped down yet.
     IsolatedLeader,
+    /// A member that asks for votes.
+    Candidate,
     /// A running member that cannot reach a leader.
     Leaderless,
     /// A running learner.
@@ -24,7 +26,7 @@ pub enum MemberStatus {
 
 impl MemberStatus {
     /// Returns the status of a member after any pending election. The result is therefore never
-    /// [`MemberStatus::IsolatedLeader`], which only occurs during a failover.
+    /// [`MemberStatus::IsolatedLeader`] or [`MemberStatus::Candidate`].
     #[must_use]
     pub fn of(world: &World, id: MemberId) -> MemberStatus {
         let endpoint = world.endpoint(id);
@@ -35,6 +37,16 @@ impl MemberStatus {
             _ if world.leader() == Some(id) => MemberStatus::Leader,
             _ if endpoint.writes => MemberStatus::Follower,
             _ => MemberStatus::Leaderless,
+        }
+    }
+
+    /// Returns the status that a member had during the election that gave it this one.
+    #[must_use]
+    pub const fn during_election(self) -> MemberStatus {
+        match self {
+            MemberStatus::Leader => MemberStatus::Candidate,
+            MemberStatus::Follower => MemberStatus::Leaderless,
+            other => other,
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Messages for [`tsunagu_model::quorum`].
 
 mod answers;
+pub mod election;
 mod label;
 pub mod majority;
 mod messages;
@@ -14,17 +15,13 @@ use crate::quorum::Preset;
 use alloc::borrow::ToOwned;
 use alloc::format;
 use alloc::string::{String, ToString};
-use alloc::vec;
 use alloc::vec::Vec;
-pub use answers::{answers, runbook};
+pub use answers::answers;
 pub use label::{Discovery, HintText, Label};
-use messages::{Advice, Name, Reason, RejectionText, StatusText};
+use messages::{Name, Reason, RejectionText, StatusText};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::template::{Punctuation, fill, list};
-use tsunagu_model::quorum::{
-    ClusterFunction, DomainKind, Domains, MemberId, Members, PlacementChange, Rejection, Rule,
-    World,
-};
+use tsunagu_i18n::template::{fill, list};
+use tsunagu_model::quorum::{Domains, MemberId, Members, Rejection, Rule, World};
 use tsunagu_model::time::{Millis, Timing};
 pub use verdict::{quorum_label, rejected, smallest_cut_label, verdict, verdict_after_change};
 
@@ -95,37 +92,6 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
     reason.text(lang)
 }
 
-/// Returns the name of a kind of failure domain.
-#[must_use]
-pub fn kind(kind: DomainKind, lang: Lang) -> &'static str {
-    let name = match kind {
-        DomainKind::Site => Name::Site,
-        DomainKind::Host => Name::Host,
-        DomainKind::Rack => Name::Rack,
-        DomainKind::Power => Name::Power,
-        DomainKind::Switch => Name::Switch,
-        DomainKind::Storage => Name::Storage,
-        DomainKind::Link => Name::Link,
-        DomainKind::Software => Name::Software,
-    };
-    name.text(lang)
-}
-
-/// Returns the plural form of [`kind`].
-fn plural_kind(kind: DomainKind, lang: Lang) -> &'static str {
-    let name = match kind {
-        DomainKind::Site => Name::Sites,
-        DomainKind::Host => Name::Hosts,
-        DomainKind::Rack => Name::Racks,
-        DomainKind::Power => Name::PowerSources,
-        DomainKind::Switch => Name::Switches,
-        DomainKind::Storage => Name::StorageSystems,
-        DomainKind::Link => Name::Links,
-        DomainKind::Software => Name::SoftwareComponents,
-    };
-    name.text(lang)
-}
-
 /// Returns the name of an example placement.
 #[must_use]
 pub fn placement_name(preset: Preset, lang: Lang) -> &'static str {
@@ -149,94 +115,6 @@ pub fn domains(world: &World, domains: Domains, lang: Lang) -> String {
         ..TemplateArgs::default()
     }
     .fill("{domains}", world, lang)
-}
-
-/// Describes a function that a Kubernetes cluster provides, such as restarting crashed containers.
-#[must_use]
-pub fn cluster_function(function: ClusterFunction, lang: Lang) -> &'static str {
-    let name = match function {
-        ClusterFunction::RunningPods => Name::RunningPods,
-        ClusterFunction::ContainerRestarts => Name::ContainerRestarts,
-        ClusterFunction::ExistingServices => Name::ExistingServices,
-        ClusterFunction::NewPods => Name::NewPods,
-        ClusterFunction::EndpointUpdates => Name::EndpointUpdates,
-        ClusterFunction::NodeFailures => Name::NodeFailures,
-        ClusterFunction::VolumeOperations => Name::VolumeOperations,
-        ClusterFunction::CredentialRenewal => Name::CredentialRenewal,
-    };
-    name.text(lang)
-}
-
-/// Lists all single points of failure in one line. Returns `None` if there are none, or if quorum
-/// is already lost.
-#[must_use]
-pub fn single_points_of_failure(world: &World, lang: Lang) -> Option<String> {
-    // A cut is a set of domains whose failure loses quorum, so a cut of size 1 is a single point of
-    // failure.
-    let cuts = world.placement().minimal_cuts(world.failed(), 1);
-    let domains = cuts.iter().fold(Domains::EMPTY, |all, &cut| all.union(cut));
-    let args = TemplateArgs {
-        domains,
-        ..TemplateArgs::default()
-    };
-    (!domains.is_empty()).then(|| args.fill(StatusText::SinglePoints.text(lang), world, lang))
-}
-
-/// Recommends how to survive the loss of any one site or, if no sites are defined, of any one host.
-#[must_use]
-pub fn advice(world: &World, lang: Lang) -> String {
-    let placement = world.placement();
-    let kind = if placement.domains_of_kind(DomainKind::Site).is_empty() {
-        DomainKind::Host
-    } else {
-        DomainKind::Site
-    };
-    describe_change(world, kind, placement.recommend_change(kind), lang)
-}
-
-/// Describes the changes needed to survive the loss of any one failure domain of the given kind.
-#[must_use]
-pub fn describe_change(
-    world: &World,
-    domain_kind: DomainKind,
-    change: Option<PlacementChange>,
-    lang: Lang,
-) -> String {
-    let kind = kind(domain_kind, lang);
-    let kinds = plural_kind(domain_kind, lang);
-    let Some(change) = change else {
-        return fill(Advice::Survives.text(lang), &[("kind", kind)]);
-    };
-    let parts = [
-        (change.new_domains, Advice::AddDomain, Advice::AddDomains),
-        (change.moved, Advice::MoveMember, Advice::MoveMembers),
-        (change.added, Advice::AddMember, Advice::AddMembers),
-        (change.removed, Advice::RemoveMember, Advice::RemoveMembers),
-    ];
-    let mut lines = vec![fill(Advice::AtRisk.text(lang), &[("kind", kind)])];
-    for (count, singular, plural) in parts {
-        let advice = match count {
-            0 => continue,
-            1 => singular,
-            _ => plural,
-        };
-        lines.push(fill(
-            advice.text(lang),
-            &[
-                ("kind", kind),
-                ("kinds", kinds),
-                ("count", &count.to_string()),
-            ],
-        ));
-    }
-    if !change.transit_domains.is_empty() {
-        let args = TemplateArgs {
-            domains: change.transit_domains,
-            ..TemplateArgs::default()
-        };
-        lines.push(args.fill(Advice::BypassTransit.text(lang), world, lang));
-    }
-    lines.join(Punctuation::Space.text(lang))
 }
 
 impl<'e> TemplateArgs<'e> {

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 use tsunagu_lessons::pv_binding::static_provisioning::{
-    Field, Outcome, RULES, Request, VOLUMES, VolumeMatch,
+    Field, Outcome, RULES, Request, VolumeMatch,
 };
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{AccessModes, ClaimId, Command, Rule};
@@ -96,7 +96,7 @@ fn figure_binding_matches_the_cluster_model() {
         match evaluation.outcome {
             Outcome::Bound(position) => assert_eq!(volume, Some(position), "{request:?}"),
             // A provisioned PV comes after the static PVs.
-            Outcome::Provisioned => assert_eq!(volume, Some(VOLUMES.len()), "{request:?}"),
+            Outcome::Provisioned => assert_eq!(volume, Some(request.shelf.len()), "{request:?}"),
             Outcome::Pending(_) => assert_eq!(volume, None, "{request:?}"),
             Outcome::Invalid(_) | Outcome::InvalidQuantity(_) => {
                 unreachable!("the PVC was created")

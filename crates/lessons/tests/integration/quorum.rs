@@ -12,18 +12,6 @@ use tsunagu_model::time::Millis;
 use tsunagu_tests::placements::{member, mesh};
 use tsunagu_tests::variant_name;
 
-/// Site A has m1 and m2, which can acknowledge a write without m3 in site B, unless m3 leads.
-#[test]
-fn surviving_writes_depend_on_leader_location() {
-    let site_a = [member(1), member(2)].into_iter().collect();
-    let site_b = Members::singleton(member(3));
-    let mut world = Preset::TwoSites.world();
-    assert!(world.have_all_writes(site_a));
-    assert!(!world.have_all_writes(site_b));
-    world.apply(&Command::MoveLeader(member(3))).unwrap();
-    assert!(world.have_all_writes(site_b));
-}
-
 #[test]
 fn rejoining_member_drops_uncommitted_entries() {
     let settings = Settings {

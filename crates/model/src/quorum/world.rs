@@ -6,7 +6,6 @@ use super::event::Event;
 use super::placement::{DomainId, Domains, MemberId, Members, Placement, ProcessState, Role};
 use super::reach::Reachability;
 use super::rule::Rejection;
-use super::tally::quorum;
 use crate::Model;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -182,17 +181,6 @@ impl World {
         self.logs
             .get(id.index())
             .map_or(0, |log| count_writes(common_prefix(log, &self.committed)))
-    }
-
-    /// Returns `true` if these members are guaranteed to have every committed write, because they
-    /// include the leader or the other members are too few for a quorum. Otherwise they may lag
-    /// behind, without any bound on a slow link.
-    #[must_use]
-    pub fn have_all_writes(&self, survivors: Members) -> bool {
-        let voters = self.placement.voters();
-        let others = voters.difference(survivors).len();
-        self.leader.is_some_and(|leader| survivors.contains(leader))
-            || others < quorum(voters.len())
     }
 
     /// Returns the failure domain with the given name.

@@ -7,31 +7,51 @@ fn volume_outcomes(figure: &MountedFigure) -> Vec<String> {
     figure.attributes("[data-volume]", "data-outcome")
 }
 
-#[wasm_bindgen_test]
-async fn after_the_first_click_every_pv_shows_whether_it_matches() {
+/// Bets on pv-4 in every round, and goes on to the editor.
+async fn editor() -> MountedFigure {
     let figure = MountedFigure::new("pv-binding").await;
+    for _ in 0..4 {
+        figure.click("[data-volume=pv-4] button").await;
+        figure.click_action("next-round").await;
+    }
+    figure
+}
+
+#[wasm_bindgen_test]
+async fn after_the_bet_every_pv_shows_why_it_drops_out() {
+    let figure = MountedFigure::new("pv-binding").await;
+    figure.click("[data-volume=new] button").await;
+    figure.assert_verdict_contains("Right. The pod starts on a new, empty PV");
+    figure.click_action("next-round").await;
     assert_eq!(
         volume_outcomes(&figure),
         ["not-checked"; 6],
         "the answer is hidden"
     );
 
-    figure.click("[data-volume=pv-1] button").await;
-    figure.assert_verdict_contains("10G is less than 10Gi");
+    figure.click("[data-volume=pv-3] button").await;
+    figure.assert_verdict_contains("Not that one. The PVC gets all 20Gi of pv-4");
     assert_eq!(
         volume_outcomes(&figure),
         [
             "volume-too-small",
-            "storage-class-mismatch",
+            "volume-too-small",
             "outranked",
             "ok",
             "volume-already-bound",
             "not-checked",
         ]
     );
+    assert_eq!(figure.attributes(".rounds li", "class"), ["won", "lost"]);
+}
 
-    figure.choose("size", "10G").await;
-    figure.assert_verdict_contains("PVC binds to pv-1");
+#[wasm_bindgen_test]
+async fn the_editor_goes_on_from_the_last_round() {
+    let figure = editor().await;
+    figure.assert_verdict_contains("web cannot start on node-b");
+    figure.choose("binding", "WaitForFirstConsumer").await;
+    figure.assert_verdict_contains("binds to pv-4");
+    assert!(figure.has_takeaway());
 }
 
 #[wasm_bindgen_test]
@@ -52,7 +72,7 @@ async fn wait_for_first_consumer_binds_a_pv_that_the_pod_can_use() {
 
 #[wasm_bindgen_test]
 async fn each_field_is_shown_on_the_object_that_has_it() {
-    let figure = MountedFigure::new("pv-binding").await;
+    let figure = editor().await;
     assert_eq!(
         figure.attributes("[data-kind=PersistentVolumeClaim] fieldset", "data-control"),
         ["size", "mode", "class"]

@@ -8,9 +8,9 @@ async fn toggle(figure: &MountedFigure, domain: &str) {
 }
 
 async fn write_in(figure: &MountedFigure, site: &str) {
-    figure
-        .click(&format!("[aria-label={site}] [data-action=write]"))
-        .await;
+    let position = if site == "site-a" { "first" } else { "last" };
+    let button = format!("[data-action=write]:{position}-child");
+    figure.click(&button).await;
 }
 
 async fn move_to(figure: &MountedFigure, host: &str) {
@@ -37,7 +37,7 @@ fn marked_leaders(figure: &MountedFigure) -> Vec<String> {
 
 /// Returns the failure domains that are marked as single points of failure.
 fn single_points(figure: &MountedFigure) -> Vec<String> {
-    figure.attributes("[data-single-point=true]", "data-domain")
+    figure.attributes("[data-domain]:has(> .single-point)", "data-domain")
 }
 
 #[wasm_bindgen_test]
@@ -48,7 +48,6 @@ async fn three_sites_survive_a_site_failure_but_two_sites_or_one_isp_may_not() {
     toggle(&figure, "site-b").await;
     toggle(&figure, "site-a").await;
     assert_eq!(writes(&figure), "none");
-    assert!(figure.text(".evidence").contains("Error from server"));
     assert_eq!(member_states(&figure), "down down stale");
 
     figure.choose("placement", "three-sites").await;
@@ -91,16 +90,6 @@ async fn the_leader_is_marked() {
     assert_eq!(marked_leaders(&figure), ["m2"]);
     toggle(&figure, "host-2").await;
     assert!(marked_leaders(&figure).is_empty());
-}
-
-#[wasm_bindgen_test]
-async fn host_switches_are_outside_the_site_card() {
-    let figure = MountedFigure::new("quorum").await;
-    assert_eq!(
-        figure.attributes(".site button", "data-domain"),
-        ["site-a", "site-b"]
-    );
-    assert_eq!(figure.text("[data-domain=host-2] b"), "host-2");
 }
 
 #[wasm_bindgen_test]
@@ -193,7 +182,7 @@ async fn only_a_third_site_removes_every_single_point_of_failure() {
 async fn a_learner_adds_no_vote_but_a_voting_member_does() {
     let figure = MountedFigure::new("placement").await;
     figure.choose("fourth", "learner").await;
-    assert_eq!(figure.count("[data-domain=site-c] [data-state=learner]"), 1);
+    assert_eq!(figure.count("[aria-label=site-c] [data-state=learner]"), 1);
     assert_eq!(figure.count(".votes li"), 3);
     assert_eq!(single_points(&figure), ["site-a", "host-1"]);
 
@@ -203,15 +192,35 @@ async fn a_learner_adds_no_vote_but_a_voting_member_does() {
 }
 
 #[wasm_bindgen_test]
-async fn one_switch_stops_kubectl_where_one_host_does_not() {
+async fn a_design_is_marked_one_failure_at_a_time() {
+    let figure = MountedFigure::new("placement").await;
+    move_to(&figure, "host-2").await;
+    figure.show_event(0).await;
+    figure.assert_verdict_contains("Without site-a, writes stop");
+    assert_eq!(member_states(&figure), "down down stale");
+    assert_eq!(figure.count(".single-point, .survived"), 1);
+    figure.play("[data-action=step]").await;
+    assert_eq!(member_states(&figure), "writes writes down");
+    figure.assert_verdict_contains("one always has at least half the votes");
+    figure.play("[data-action=step]").await;
+    assert_eq!(
+        figure.attributes("[data-domain]:has(> .survived)", "data-domain"),
+        ["site-b"]
+    );
+}
+
+#[wasm_bindgen_test]
+async fn writes_pile_up_behind_one_switch_and_commit_when_it_is_back() {
     let figure = MountedFigure::new("majority").await;
-    for (domain, states, output) in [
-        ("host-3", "writes writes down", "configured"),
-        ("switch-a", "down down stale", "Error from server"),
-        ("switch-a", "writes writes writes", "configured"),
+    for (domain, states, waiting) in [
+        ("host-3", "writes writes down", 0),
+        ("switch-a", "down down stale", 10),
+        ("switch-a", "writes writes writes", 0),
     ] {
         toggle(&figure, domain).await;
         assert_eq!(member_states(&figure), states, "{domain}");
-        assert!(figure.text(".screen").contains(output), "{domain}");
+        assert_eq!(figure.count(".pile i"), waiting, "{domain}");
+        assert_eq!(figure.count(".evidence") == 1, waiting > 0, "{domain}");
     }
+    assert!(figure.text(".stream").contains("committed 32"));
 }

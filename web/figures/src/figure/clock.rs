@@ -83,6 +83,12 @@ impl Clock {
         self
     }
 
+    /// Positions the clock at its start.
+    pub(crate) const fn rewound(mut self) -> Clock {
+        self.position = 0;
+        self
+    }
+
     /// Positions the clock at the latest event that has happened by `time`.
     pub(crate) fn resting_at(self, time: Millis) -> Clock {
         let event = self.marks[1..].partition_point(|mark| mark.0 <= time);
@@ -94,7 +100,7 @@ impl Clock {
         self.position = position.min(self.length());
     }
 
-    pub(super) const fn position(&self) -> u32 {
+    pub(crate) const fn position(&self) -> u32 {
         self.position
     }
 

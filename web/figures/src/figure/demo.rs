@@ -277,7 +277,14 @@ impl<S: State> Demo<S> {
         Rc::new(self)
     }
 
+    fn interrupt(&mut self) {
+        if let Some(clock) = &self.clock {
+            self.state.interrupt(clock);
+        }
+    }
+
     fn restore(&mut self, code: &str) {
+        self.interrupt();
         if let Ok(state) = permalink::decode(code).and_then(|link| self.state.restore(&link.body)) {
             self.state = state;
         }
@@ -300,6 +307,7 @@ impl<S: State> Reducible for Demo<S> {
                 let previous = self.last_click.as_ref().filter(|_| self.is_step_open);
                 is_new_step = !S::is_slide(&click)
                     || previous.map(discriminant) != Some(discriminant(&click));
+                demo.interrupt();
                 demo.state.apply(click.clone());
                 last_click = Some(click);
             }

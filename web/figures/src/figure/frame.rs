@@ -18,9 +18,10 @@ use tsunagu_ui::{title_text, unbroken, use_focus_successor};
 use yew::prelude::*;
 
 /// The controls that get the focus when the focused control disappears, in order of preference.
-const FOCUS_SUCCESSORS: [&str; 3] = [
-    ".button.suggested",
+const FOCUS_SUCCESSORS: [&str; 4] = [
+    "button.suggested",
     "[data-action=play]",
+    "[data-action=next-round], .editor :checked",
     "[data-action=reset]",
 ];
 

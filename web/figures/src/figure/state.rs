@@ -84,6 +84,9 @@ pub(crate) trait State: Clone + 'static {
         opening.clone()
     }
 
+    /// Notes how far the clock has come, just before a click, an undo or a redo.
+    fn interrupt(&mut self, _clock: &Clock) {}
+
     /// Applies a click, and computes all of its consequences at once, even those that take
     /// simulated time.
     fn apply(&mut self, click: Self::Click);

@@ -1,9 +1,10 @@
 //! The drawing of the `request-path` figure: the parts of the shop's cluster, the wires between
 //! them, and the requests that travel along the wires.
 
-use super::{result, term};
+use super::term;
 use crate::description::Description;
 use crate::figure::motion::{Cue, Direction, Token};
+use crate::parts::{PowerSwitch, Source};
 use crate::storage::{order, writer_of};
 use std::ops::Range;
 use tsunagu_i18n::Lang;
@@ -204,17 +205,18 @@ impl Drawing<'_> {
     }
 
     /// Renders the source of a stream, with the number of its requests that have succeeded and failed.
-    fn source(&self, stream: &'static str, name: &'static str, tally: Tally, works: bool) -> Html {
-        let count = |has_succeeded, label: Label, count: usize| {
-            result(has_succeeded, format!("{} {count}", label.text(self.lang)))
+    fn source(&self, slug: &'static str, name: &str, tally: Tally, flows: bool) -> Html {
+        let counts = [
+            (Label::Succeeded.text(self.lang), tally.succeeded),
+            (Label::Failed.text(self.lang), tally.failed),
+        ];
+        let source = Source {
+            slug,
+            name,
+            flows,
+            counts,
         };
-        html! {
-            <div class="stream" data-stream={stream} data-flows={works.to_string()}>
-                <p>{ name }</p>
-                { count(true, Label::Succeeded, tally.succeeded) }
-                { count(false, Label::Failed, tally.failed) }
-            </div>
-        }
+        source.render(Html::default())
     }
 
     fn wires(&self) -> Html {
@@ -285,21 +287,19 @@ impl Drawing<'_> {
 
     /// Renders a part as a switch, with `content` below its name.
     fn switch(&self, part: Part, content: Html) -> Html {
-        let suggested = self.suggested == Some(part);
+        let mut data = vec![("data-part", part.as_str().into())];
+        data.extend(term(part).map(|term| ("data-term", term.into())));
         html! {
-            <button
-                type="button"
-                role="switch"
-                class={classes!(suggested.then_some("suggested"))}
-                data-part={part.as_str()}
-                data-term={term(part)}
-                aria-checked={self.tick.status.is_on(part).to_string()}
-                onclick={self.on_switch.reform(move |_: MouseEvent| part)}
+            <PowerSwitch
+                name={messages::part(part, self.lang)}
+                is_on={self.tick.status.is_on(part)}
+                suggested={self.suggested == Some(part)}
+                {data}
+                onclick={self.on_switch.reform(move |()| part)}
             >
-                <strong><Icon shape={Shape::Power} />{ messages::part(part, self.lang) }</strong>
                 { content }
                 { self.location(part) }
-            </button>
+            </PowerSwitch>
         }
     }
 

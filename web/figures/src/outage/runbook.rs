@@ -6,8 +6,11 @@ use tsunagu_lessons::outage::text::{self as messages, Label};
 use tsunagu_ui::inline_code;
 use yew::prelude::*;
 
-/// A table with a row for each failure domain of the two-site cluster: the impact of losing it for
-/// 15 minutes, and the steps to take.
+/// The failure domains in the table. Between them, they call for every kind of step.
+const FAILURES: [&str; 3] = ["power-a", "rack-a2", "node-a1"];
+
+/// A table with a row for a few failure domains of the two-site cluster: the impact of losing one
+/// for 15 minutes, and the steps to take.
 pub fn view(lang: Lang) -> Html {
     let row = |domain| {
         let world = Example::TwoSites.after_losing(domain);
@@ -19,9 +22,6 @@ pub fn view(lang: Lang) -> Html {
                 <td data-label={Label::Impact.text(lang)}>{ messages::impact(world.layout(), report, lang) }</td>
                 <td data-label={Label::Steps.text(lang)}>
                     { for steps.iter().map(|step| html! { <p>{ inline_code(step) }</p> }) }
-                    if steps.is_empty() {
-                        { Label::NoSteps.text(lang) }
-                    }
                 </td>
             </tr>
         })
@@ -35,7 +35,7 @@ pub fn view(lang: Lang) -> Html {
                     <th>{ Label::Steps.text(lang) }</th>
                 </tr>
             </thead>
-            <tbody>{ for Example::TwoSites.domains().filter_map(row) }</tbody>
+            <tbody>{ for FAILURES.into_iter().filter_map(row) }</tbody>
         </table>
     }
 }

@@ -114,6 +114,14 @@ impl ClickTarget {
         }
     }
 
+    /// Creates a target that is down while its site is.
+    pub(super) fn within(site: DomainId, domain: DomainId) -> ClickTarget {
+        ClickTarget {
+            domain,
+            dependencies: Dependencies::all([site, domain]),
+        }
+    }
+
     /// Creates a target that depends on no other domain.
     pub(super) fn standalone(domain: DomainId) -> ClickTarget {
         ClickTarget {
@@ -131,13 +139,8 @@ impl Group {
         members: Members,
         unassigned: &mut Domains,
     ) -> Group {
-        let site_domains: Domains = site.into_iter().collect();
-        *unassigned = unassigned.difference(site_domains);
-
-        let target = |domain| ClickTarget {
-            domain,
-            dependencies: Dependencies::all(site_domains.with(domain).iter()),
-        };
+        *unassigned = unassigned.difference(site.into_iter().collect());
+        let target = |domain| ClickTarget::within(site.unwrap_or(domain), domain);
 
         // A host that only one member uses is drawn with that member.
         let mut slots = Vec::new();

@@ -1,9 +1,10 @@
 //! The `partition` figure: commit latency over a VPN, and the failover when it is cut.
 
-mod motion;
-
-use super::diagram::{ClickTarget, Group, MemberSlot};
-use super::picture::{Badge, DomainSwitch, Picture, domain_name, member_name};
+use super::diagram::ClickTarget;
+use super::drawing::{Controls, Switch, is_link};
+use super::flow::Flow;
+use super::member::{ControlKind, MemberControl, member_name};
+use crate::figure::clock::BEAT;
 use crate::figure::motion::{Cue, with_feedback_last};
 use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_props};
 use tsunagu_i18n::Lang;
@@ -13,7 +14,7 @@ use tsunagu_lessons::quorum::partition::{self, Click, Outcome, Partition, Side, 
 use tsunagu_lessons::quorum::text::partition::{
     self as messages, Discovery, HintText, Label, Step,
 };
-use tsunagu_model::time::Millis;
+use tsunagu_model::quorum::{DomainId, MemberId};
 use tsunagu_ui::components::Button;
 use yew::prelude::*;
 
@@ -25,12 +26,45 @@ pub const FIGURE: Figure = figure!(partition::SLUG, Label::Title, Vpn::new(Vec::
 struct Vpn {
     clicks: Vec<Click>,
     state: Partition,
+    flow: Flow,
 }
 
 impl Vpn {
     fn new(clicks: Vec<Click>) -> Vpn {
         let state = Partition::replay(&clicks);
-        Vpn { clicks, state }
+        let flow = Flow::new(state.phases());
+        Vpn {
+            clicks,
+            state,
+            flow,
+        }
+    }
+
+    /// Records a click, and replays all of them.
+    fn push(&mut self, click: Click) {
+        // Going back undoes the clicks since the cut. If there were none, any seek replaces the last.
+        let is_untouched = matches!(self.clicks[..], [.., Click::ToggleVpn, _]);
+        self.clicks.pop_if(|last| match (*last, click) {
+            (Click::Seek(from), Click::Seek(to)) => is_untouched || to <= from,
+            _ => false,
+        });
+        self.clicks.push(click);
+        self.state = Partition::replay(&self.clicks);
+    }
+
+    /// Returns the flow of the next state. The client in the other site has counts of its own, so
+    /// that no write seems to cross a VPN that is cut.
+    fn flow_into(&self, next: &Partition) -> Flow {
+        if next.client == self.state.client {
+            self.flow.followed_by(next.phases())
+        } else {
+            Flow::new(next.phases())
+        }
+    }
+
+    /// Returns the index of the phase that the state is in.
+    fn phase(&self) -> usize {
+        (self.state.failover).map_or(0, |failover| failover.stage as usize)
     }
 
     /// Returns the discovery that the last click has made.
@@ -57,43 +91,51 @@ impl State for Vpn {
     }
 
     fn restore(&self, body: &str) -> Result<Vpn, LinkError> {
-        partition::parse_permalink(body).map(Vpn::new)
+        let mut vpn = Vpn::new(partition::parse_permalink(body)?);
+        vpn.flow = self.flow_into(&vpn.state);
+        Ok(vpn)
+    }
+
+    fn interrupt(&mut self, clock: &Clock) {
+        self.flow.interrupt(clock);
     }
 
     fn apply(&mut self, click: Click) {
-        // Going back undoes the clicks since the cut. If there were none, any seek replaces the last.
-        let is_untouched = matches!(self.clicks[..], [.., Click::ToggleVpn, _]);
-        self.clicks.pop_if(|last| match (*last, click) {
-            (Click::Seek(from), Click::Seek(to)) => is_untouched || to <= from,
-            _ => false,
-        });
-        self.clicks.push(click);
-        self.state = Partition::replay(&self.clicks);
+        let before = self.clone();
+        self.push(click);
+        self.flow = before.flow_into(&self.state).counting_from(self.phase());
         if click == Click::ToggleVpn && self.state.failover.is_some() {
-            self.apply(Click::Seek(Stage::SteppedDown));
+            self.push(Click::Seek(Stage::SteppedDown));
         }
     }
 
     fn clock(&self) -> Option<Clock> {
-        let failover = self.state.failover?;
-        let events = Stage::ALL.map(|stage| {
-            failover
-                .time_of(stage)
-                .map_or(Millis::ZERO, |it| it.typical)
-        });
-        Some(Clock::compressed(&events).resting_on(failover.stage as usize))
+        // Each stage lasts long enough for a write, although the second takes a fraction of a second.
+        let clock = self.flow.clock(|_| 5 * BEAT, self.clicks.is_empty());
+        Some(clock.resting_on(self.phase()))
     }
 
     fn plays_from(&self, click: &Click) -> Option<usize> {
-        (*click == Click::ToggleVpn).then_some(0)
+        match click {
+            Click::ToggleVpn => Some(0),
+            // In the middle of a failover, the clock waits for the reader.
+            _ => self.state.next_stage().is_none().then(|| self.phase()),
+        }
     }
 
     fn seek(&mut self, event: usize) {
-        self.apply(Click::Seek(Stage::ALL[event]));
+        let before = self.clone();
+        self.push(Click::Seek(Stage::ALL[event]));
+        let first_phase = before.flow.first_phase().min(event);
+        self.flow = before.flow_into(&self.state).counting_from(first_phase);
     }
 
     fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {
-        with_feedback_last(motion::cues(&self.state, playback))
+        let mut cues = self.flow.cues(playback);
+        if let (Some(clock), Outcome::Committed(_)) = (playback, &self.state.outcome) {
+            cues.push(Cue::appear(self.flow.first_result(clock), ".steps strong"));
+        }
+        with_feedback_last(cues)
     }
 
     fn outcome(&self) -> &'static str {
@@ -143,10 +185,9 @@ impl State for Vpn {
     fn view(&self, context: &Context<Click>) -> View {
         let (state, lang) = (&self.state, context.lang);
         let parts = Parts { state, context };
-        let picture = Picture {
-            world: &state.world,
-            site: &|group| parts.site(group),
-            link: Some(&|target| parts.vpn(target)),
+        let client = match state.client {
+            Side::Majority => Label::ClientInA,
+            Side::Minority => Label::ClientInB,
         };
         let leader = Some(state.leader()).filter(|&id| state.status(id) == MemberStatus::Leader);
         View {
@@ -157,7 +198,8 @@ impl State for Vpn {
             )],
             body: html! {
                 <>
-                    { picture.render() }
+                    { self.flow.render(client.text(lang), &parts, context.clock.as_ref(), lang) }
+                    <div class="clients">{ for [Side::Majority, Side::Minority].map(|side| parts.write(side)) }</div>
                     { parts.steps() }
                 </>
             },
@@ -177,63 +219,49 @@ struct Parts<'a> {
     context: &'a Context<Click>,
 }
 
-impl Parts<'_> {
-    fn site(&self, group: &Group) -> Html {
-        let (Some(site), Some(first)) = (&group.site, group.slots.first()) else {
-            return Html::default();
-        };
-        let write = Click::Write(Side::of(first.member));
-        let members = group.slots.iter().map(|slot| self.member(slot));
-        html! {
-            <>
-                <div class="site" data-term="site">
-                    <header><b>{ domain_name(&self.state.world, site.domain) }</b></header>
-                    <div class="voters">{ for members }</div>
-                </div>
-                <Button
-                    action="write"
-                    suggested={self.context.next == Some(write)}
-                    onclick={self.context.on_click.reform(move |()| write)}
-                >
-                    { Label::Write.text(self.context.lang) }
-                </Button>
-            </>
-        }
+impl Controls for Parts<'_> {
+    fn switch(&self, target: &ClickTarget) -> Option<Switch> {
+        is_link(&self.state.world, target.domain).then(|| Switch {
+            action: "toggle-failure",
+            suggested: self.context.next == Some(Click::ToggleVpn),
+            onclick: self.context.on_click.reform(|()| Click::ToggleVpn),
+        })
     }
 
-    fn member(&self, slot: &MemberSlot) -> Html {
-        let click = Click::MoveLeader(slot.member);
-        let name = member_name(&self.state.world, slot.member);
-        let badge = Badge::new(self.state.status(slot.member));
-        html! {
-            <button
-                type="button"
-                class={classes!("voter", (self.context.next == Some(click)).then_some("suggested"))}
-                title={Label::MakeLeader.text(self.context.lang)}
-                data-action="move-leader"
-                data-term="member"
-                data-member={&name}
-                data-state={badge.state}
-                onclick={self.context.on_click.reform(move |_: MouseEvent| click)}
-            >
-                { badge.labeled(&name, self.context.lang) }
-            </button>
-        }
+    fn member(&self, id: MemberId) -> Option<MemberControl> {
+        let click = Click::MoveLeader(id);
+        Some(MemberControl {
+            action: "move-leader",
+            title: Some(Label::MakeLeader.text(self.context.lang)),
+            suggested: self.context.next == Some(click),
+            kind: ControlKind::Button,
+            onclick: self.context.on_click.reform(move |()| click),
+        })
     }
 
-    fn vpn(&self, target: &ClickTarget) -> Html {
-        let world = &self.state.world;
+    fn note(&self, domain: DomainId) -> Html {
         let [a, b] = [Side::Majority, Side::Minority].map(Side::first_member);
-        let round_trip = world.placement().round_trip(a, b);
+        let round_trip = self.state.world.placement().round_trip(a, b);
         html! {
-            <DomainSwitch
-                name={domain_name(world, target.domain)}
-                is_up={!self.state.is_cut()}
-                suggested={self.context.next == Some(Click::ToggleVpn)}
-                onclick={self.context.on_click.reform(|()| Click::ToggleVpn)}
-            >
+            if is_link(&self.state.world, domain) {
                 <small>{ messages::round_trip(round_trip, self.context.lang) }</small>
-            </DomainSwitch>
+            }
+        }
+    }
+}
+
+impl Parts<'_> {
+    /// Renders the button that moves the client to a site.
+    fn write(&self, side: Side) -> Html {
+        let click = Click::Write(side);
+        let label = match side {
+            Side::Majority => Label::WriteInA,
+            Side::Minority => Label::WriteInB,
+        };
+        html! {
+            <Button action="write" suggested={self.context.next == Some(click)} onclick={self.context.on_click.reform(move |()| click)}>
+                { label.text(self.context.lang) }
+            </Button>
         }
     }
 
@@ -241,7 +269,7 @@ impl Parts<'_> {
     fn steps(&self) -> Html {
         let (state, lang) = (self.state, self.context.lang);
         let steps = match (&state.outcome, state.failover) {
-            (&Outcome::Committed(commit), _) => messages::commit_steps(state, commit, lang).into(),
+            (&Outcome::Committed(commit), _) => messages::commit_steps(Some(commit), lang).into(),
             (_, Some(failover)) => {
                 let stages = Stage::ALL
                     .into_iter()
@@ -250,7 +278,7 @@ impl Parts<'_> {
                     stages.map(|stage| messages::failover_step(state, failover, stage, lang)),
                 )
             }
-            _ => return Html::default(),
+            _ => messages::commit_steps(None, lang).into(),
         };
         let items = steps.into_iter().map(step_item);
         html! { <ol class="steps" aria-label={Label::Steps.text(lang)}>{ for items }</ol> }
@@ -271,10 +299,12 @@ fn step_item(step: Step) -> Html {
 mod tests {
     use super::*;
     use crate::figure::exploration::Explorable;
+    use crate::figure::{Demo, testing};
+    use crate::prerender::render;
     use messages::truth;
     use std::hash::Hash;
     use tsunagu_lessons::truth::Check;
-    use tsunagu_model::quorum::{MemberId, Numbered};
+    use tsunagu_model::quorum::Numbered;
 
     impl Explorable for Vpn {
         fn clicks(&self, _: Option<&Clock>) -> Vec<Click> {
@@ -292,7 +322,8 @@ mod tests {
 
         fn situation(&self) -> impl Hash {
             let stage = self.state.failover.map(|failover| failover.stage as u8);
-            (self.state.leader(), self.state.is_cut(), stage)
+            let client = self.state.client as u8;
+            (self.state.leader(), self.state.is_cut(), stage, client)
         }
 
         fn check_verdict(&self, _: Option<&Clock>) -> Vec<Check> {
@@ -304,6 +335,18 @@ mod tests {
             (hint.check::<Discovery, _>(before, after))
                 .or_else(|| hint.check::<HintText, _>(before, after))
         }
+    }
+
+    #[test]
+    fn the_writes_that_wait_in_site_b_do_not_commit_from_site_a() {
+        let clicks = [
+            Click::ToggleVpn,
+            Click::Write(Side::Minority),
+            Click::Write(Side::Majority),
+        ];
+        let demo = Demo::after(Vpn::new(Vec::new()), clicks);
+        let html = render(testing::view(&demo.state, Lang::En).body);
+        assert!(html.contains("committed 10") && html.contains("waiting 0"));
     }
 
     #[test]

@@ -1,21 +1,34 @@
-//! The `placement` figure: move members between hosts, and see the single points of failure.
+//! The `placement` figure: the reader moves members between hosts, and the cluster then suffers
+//! each single failure in turn.
 
-use super::diagram::Group;
-use super::picture::{Badge, Picture, domain_name, member_name};
-use super::votes::VoteBar;
+use super::CLIENT;
+use super::diagram::{ClickTarget, Diagram};
+use super::drawing::{Controls, Drawing, is_link};
+use super::flow::Flow;
+use super::member::{ControlKind, MemberControl, member_name};
+use crate::figure::clock::BEAT;
+use crate::figure::motion::Cue;
 use crate::figure::{
-    Alternative, Choices, Context, Figure, Hint, State, View, figure, verdict_props,
+    Alternative, Choices, Clock, Context, Figure, Hint, State, View, figure, verdict_props,
 };
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::quorum::MemberStatus;
+use tsunagu_lessons::quorum::Phase;
 use tsunagu_lessons::quorum::placement::{Finding, FourthMember, Host, Layout, SLUG};
 use tsunagu_lessons::quorum::text::placement::{self as messages, Discovery, HintText, Label};
-use tsunagu_model::quorum::{DomainId, Domains, MemberId, Numbered, World};
+use tsunagu_model::quorum::{DomainId, Domains, MemberId, Numbered};
+use tsunagu_model::time::Millis;
+use tsunagu_ui::components::{Icon, Shape};
+use tsunagu_ui::visually_hidden;
 use yew::prelude::*;
 
 /// The interactive figure.
 pub const FIGURE: Figure = figure!(SLUG, Label::Title, Placement::new(Layout::default()));
+
+/// Returns the playback time of a failure. Each of its seconds is enough for one write.
+fn pace(time: Millis) -> u32 {
+    2 * BEAT * (time.0 / 1000) as u32
+}
 
 /// The use of a control.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -33,12 +46,34 @@ enum Click {
 struct Placement {
     layout: Layout,
     selected: MemberId,
+    flow: Flow,
 }
 
 impl Placement {
     fn new(layout: Layout) -> Placement {
-        let selected = Placement::movable_member();
-        Placement { layout, selected }
+        let world = layout.world();
+        let mut diagram = Diagram::new(world.placement());
+        // The figure draws every host in its site, even if it has no member or several.
+        diagram.ungrouped.retain(|it| is_link(&world, it.domain));
+        (diagram.groups.iter_mut()).for_each(|group| group.shared.clear());
+        Placement {
+            layout,
+            selected: Placement::movable_member(),
+            flow: Flow::with_diagram(layout.trials(), diagram),
+        }
+    }
+
+    /// Returns the index of the phase from which the verdict is on the whole layout. One failure
+    /// that stops writes settles that, so the reader need not wait for the other trials.
+    fn conclusion(&self) -> usize {
+        let phases = || self.flow.phases_until(None);
+        let fatal = phases().position(|phase| phase.committer().is_none());
+        fatal.map_or(phases().count() - 1, |index| index + 1)
+    }
+
+    /// Returns the trial that the verdict is about, until the [conclusion](Placement::conclusion).
+    fn trial(&self, clock: Option<&Clock>) -> Option<&Phase> {
+        (clock?.event() < self.conclusion()).then(|| self.flow.phase(clock))
     }
 
     /// Returns m2, the only member that has to move. Member IDs start at 0.
@@ -60,17 +95,27 @@ impl State for Placement {
     }
 
     fn apply(&mut self, click: Click) {
-        match click {
-            Click::Select(member) => self.selected = member,
-            Click::Move(member, host) => {
-                self.selected = member;
-                self.layout = self.layout.with_member_on(member, host);
-            }
-            Click::SetFourth(fourth) => self.layout = self.layout.with_fourth(fourth),
+        let (layout, selected) = match click {
+            Click::Select(member) => (self.layout, member),
+            Click::Move(member, host) => (self.layout.with_member_on(member, host), member),
+            Click::SetFourth(fourth) => (self.layout.with_fourth(fourth), self.selected),
+        };
+        *self = Placement::new(layout);
+        if layout.members().any(|(id, _)| id == selected) {
+            self.selected = selected;
         }
-        if self.layout.members().all(|(id, _)| id != self.selected) {
-            *self = Placement::new(self.layout);
-        }
+    }
+
+    fn clock(&self) -> Option<Clock> {
+        Some(self.flow.clock_with(pace, 1).settling_on(self.conclusion()))
+    }
+
+    fn plays_from(&self, click: &Click) -> Option<usize> {
+        (!matches!(click, Click::Select(_))).then_some(0)
+    }
+
+    fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {
+        self.flow.cues(playback)
     }
 
     fn outcome(&self) -> &'static str {
@@ -86,13 +131,7 @@ impl State for Placement {
     }
 
     fn shows(&self, discovery: Discovery) -> bool {
-        matches!(
-            (discovery, self.layout.finding()),
-            (Discovery::SeparateHosts, Finding::MajoritySite(_))
-                | (Discovery::Learner, Finding::Learner)
-                | (Discovery::Voter, Finding::FourVoters)
-                | (Discovery::ThreeSites, Finding::NoSinglePoint)
-        )
+        demonstrates(self.layout, discovery)
     }
 
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
@@ -110,8 +149,7 @@ impl State for Placement {
         };
         let member = Placement::movable_member();
         let moved = self.layout.with_member_on(member, host);
-        let is_solution = Placement::new(moved).shows(discovery);
-        is_solution.then(|| {
+        demonstrates(moved, discovery).then(|| {
             if self.selected == member {
                 Hint::click(Click::Move(member, host), discovery, lang)
             } else {
@@ -133,178 +171,149 @@ impl State for Placement {
     }
 
     fn view(&self, context: &Context<Click>) -> View {
-        let (layout, lang) = (self.layout, context.lang);
-        let world = layout.world();
-        let (site, votes) = layout.worst_site_failure();
-        let votes_label = messages::votes_label(&domain_name(&world, site), lang);
+        let (lang, clock) = (context.lang, context.clock.as_ref());
+        let mut tried = Vec::from_iter(self.flow.phases_until(clock));
+        // A check mark on a part that is still down would read as "healthy".
+        tried.pop_if(|current| current.committer().is_some());
         let parts = Parts {
-            layout,
-            world: &world,
-            single_points: layout.single_points(),
-            selected: self.selected,
-            next: context.next,
-            dispatch: &context.on_click,
-            lang,
+            figure: self,
+            tried,
+            context,
         };
-        let picture = Picture {
-            world: &world,
-            site: &|group| parts.site(group),
-            link: None,
+        let verdict = match self.trial(clock) {
+            Some(trial) => messages::trial_verdict(trial, lang),
+            None => messages::verdict(self.layout, lang),
         };
         View {
             class: "quorum".into(),
             body: html! {
                 <>
                     { parts.fourth_member_choice() }
-                    { picture.render() }
-                    <p class="key">{ parts.single_point_tag() }{ Label::SinglePointLegend.text(lang) }</p>
-                    <VoteBar {lang} {votes} label={Some(votes_label)} />
+                    { self.flow.render(CLIENT, &parts, clock, lang) }
                 </>
             },
-            verdicts: vec![verdict_props(messages::verdict(layout, lang), false)],
+            verdicts: vec![verdict_props(verdict, false)],
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }
     }
 }
 
+fn demonstrates(layout: Layout, discovery: Discovery) -> bool {
+    matches!(
+        (discovery, layout.finding()),
+        (Discovery::SeparateHosts, Finding::MajoritySite(_))
+            | (Discovery::Learner, Finding::Learner)
+            | (Discovery::Voter, Finding::FourVoters)
+            | (Discovery::ThreeSites, Finding::NoSinglePoint)
+    )
+}
+
 /// Renders the parts of the figure.
 struct Parts<'a> {
-    layout: Layout,
-    world: &'a World,
-    single_points: Domains,
-    selected: MemberId,
-    /// The suggested click.
-    next: Option<Click>,
-    dispatch: &'a Callback<Click>,
-    lang: Lang,
+    figure: &'a Placement,
+    /// The failures that the cluster has suffered so far.
+    tried: Vec<&'a Phase>,
+    context: &'a Context<Click>,
+}
+
+impl Controls for Parts<'_> {
+    /// Renders whether writes have survived the failure of a domain.
+    fn note(&self, domain: DomainId) -> Html {
+        let lang = self.context.lang;
+        let trial = (self.tried.iter()).find(|it| it.world.failed().contains(domain));
+        match trial.map(|trial| trial.committer()) {
+            None => html! { <em class="mark" /> },
+            Some(None) => {
+                html! { <em class="mark single-point">{ Label::SinglePoint.text(lang) }</em> }
+            }
+            Some(Some(_)) => html! {
+                <em class="mark survived"><Icon shape={Shape::Check} />{ visually_hidden(Label::Survived.text(lang)) }</em>
+            },
+        }
+    }
+
+    fn seats(&self, drawing: &Drawing<'_>, site: DomainId) -> Option<Html> {
+        let hosts = Host::ALL.into_iter().filter(|host| host.site() == site);
+        Some(hosts.map(|host| self.host(drawing, host)).collect())
+    }
 }
 
 impl Parts<'_> {
     fn fourth_member_choice(&self) -> Html {
+        let lang = self.context.lang;
         let options = FourthMember::ALL.map(|fourth| Alternative {
             name: fourth.as_str(),
-            label: messages::fourth(fourth, self.lang).into(),
+            label: messages::fourth(fourth, lang).into(),
             value: Click::SetFourth(fourth),
         });
         let choices = Choices {
-            current: Click::SetFourth(self.layout.fourth()),
-            suggested: self.next,
-            onchoose: self.dispatch,
+            current: Click::SetFourth(self.figure.layout.fourth()),
+            suggested: self.context.next,
+            onchoose: &self.context.on_click,
         };
-        choices.render_labeled("fourth", Label::Fourth.text(self.lang), options.into())
+        choices.render_labeled("fourth", Label::Fourth.text(lang), options.into())
     }
 
-    fn site(&self, group: &Group) -> Html {
-        let Some(site) = &group.site else {
-            return Html::default();
-        };
-        let hosts = Host::ALL
-            .into_iter()
-            .filter(|host| host.site() == site.domain)
-            .map(|host| self.host(host));
-        self.card(
-            "site",
-            site.domain,
-            html! { <div class="hosts">{ for hosts }</div> },
-        )
-    }
-
-    fn host(&self, host: Host) -> Html {
+    fn host(&self, drawing: &Drawing<'_>, host: Host) -> Html {
+        let Placement {
+            layout, selected, ..
+        } = *self.figure;
         // Each member has its own place on every host, so that no click moves a button.
-        let slots = self.layout.members().map(|(id, current)| {
+        let slots = layout.members().map(|(id, current)| {
             if current == host {
-                self.member(id)
-            } else if id == self.selected {
+                drawing.member(id, Some(self.selector(id)))
+            } else if id == selected {
                 self.destination(host)
             } else {
                 html! { <i key={id.index()} /> }
             }
         });
-        self.card(
-            "host",
-            host.domain(),
-            html! { <div class="voters">{ for slots }</div> },
+        let slots = html! { <div class="slots" role="group" aria-label={host.name()} data-drop={host.name()}>{ for slots }</div> };
+        let target = ClickTarget::within(host.site(), host.domain());
+        let members = layout.members().filter(|&(_, current)| current == host);
+        drawing.seat(
+            members.map(|(id, _)| id).collect(),
+            drawing.part(&target, slots),
         )
     }
 
-    /// Renders a site or a host, marked if it is a single point of failure.
-    fn card(&self, class: &'static str, domain: DomainId, content: Html) -> Html {
-        let name = domain_name(self.world, domain);
-        let is_single_point = self.single_points.contains(domain);
-        // The picture has grouped the hosts by site already.
-        let host = (class == "host").then(|| name.clone());
-        html! {
-            <div {class} role={host.as_ref().map(|_| "group")} aria-label={&host} data-drop={&host} data-domain={&name} data-single-point={is_single_point.to_string()}>
-                <header>
-                    <b>{ &name }</b>
-                    if is_single_point { { self.single_point_tag() } }
-                </header>
-                { content }
-            </div>
-        }
-    }
-
-    fn member(&self, id: MemberId) -> Html {
-        let name = member_name(self.world, id);
-        let status = MemberStatus::of(self.world, id);
-        // The single points of failure do not depend on which member leads.
-        let badge = Badge::without_leader(status);
-        html! {
-            <button
-                key={id.index()}
-                type="button"
-                class={classes!("voter", self.suggested(Click::Select(id)))}
-                aria-pressed={(id == self.selected).to_string()}
-                data-action="select"
-                data-drag={&name}
-                data-term="member"
-                data-member={&name}
-                data-state={badge.state}
-                onclick={self.dispatch.reform(move |_: MouseEvent| Click::Select(id))}
-            >
-                if status == MemberStatus::Learner {
-                    { badge.labeled(&name, self.lang) }
-                } else {
-                    { badge.unlabeled(&name) }
-                }
-            </button>
+    fn selector(&self, id: MemberId) -> MemberControl {
+        let (click, is_selected) = (Click::Select(id), id == self.figure.selected);
+        MemberControl {
+            action: "select",
+            title: None,
+            suggested: self.context.next == Some(click),
+            kind: ControlKind::Movable { is_selected },
+            onclick: self.context.on_click.reform(move |()| click),
         }
     }
 
     /// Renders the button that moves the selected member to a host. It has that member's key, so
     /// the keyboard focus stays on it after the move.
     fn destination(&self, host: Host) -> Html {
-        let name = member_name(self.world, self.selected);
-        let click = Click::Move(self.selected, host);
+        let Placement { selected, flow, .. } = self.figure;
+        let name = member_name(&flow.phase(None).world, *selected);
+        let click = Click::Move(*selected, host);
         html! {
             <button
-                key={self.selected.index()}
+                key={selected.index()}
                 type="button"
-                class={classes!("voter", "destination", self.suggested(click))}
+                class={classes!("member", "destination", (self.context.next == Some(click)).then_some("suggested"))}
                 // A hint calls this button by its visible label.
-                aria-label={format!("+ {}", messages::move_label(&name, host.name(), self.lang))}
+                aria-label={format!("+ {}", messages::move_label(&name, host.name(), self.context.lang))}
                 data-action="move"
-                onclick={self.dispatch.reform(move |_: MouseEvent| click)}
+                onclick={self.context.on_click.reform(move |_: MouseEvent| click)}
             >
-                <span class="vote">{ "+" }</span>
+                <span class="chip">{ "+" }</span>
             </button>
         }
-    }
-
-    fn single_point_tag(&self) -> Html {
-        html! { <em class="single-point">{ Label::SinglePoint.text(self.lang) }</em> }
-    }
-
-    fn suggested(&self, action: Click) -> Option<&'static str> {
-        (self.next == Some(action)).then_some("suggested")
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::figure::Clock;
     use crate::figure::exploration::Explorable;
     use messages::truth;
     use std::hash::Hash;
@@ -328,8 +337,8 @@ mod tests {
             )
         }
 
-        fn check_verdict(&self, _: Option<&Clock>) -> Vec<Check> {
-            truth::check(self.layout)
+        fn check_verdict(&self, clock: Option<&Clock>) -> Vec<Check> {
+            truth::check(self.layout, self.trial(clock))
         }
 
         fn check_hint(&self, hint: &Hint<Click>, after: &Self) -> Option<Check> {

@@ -1,52 +1,89 @@
 //! The `slow-vpn` figure: a slider for the VPN's round-trip time.
 
-use super::diagram::{ClickTarget, Group, MemberSlot};
-use super::picture::{Badge, Picture, domain_name, member_name, route};
+use super::diagram::ClickTarget;
+use super::drawing::{Controls, Switch, domain_name, is_link};
+use super::flow::{Flow, half_speed};
+use super::{CLIENT, route};
 use crate::figure::motion::{Cue, Direction, Token};
 use crate::figure::{Clock, Context, Figure, Hint, State, View, figure, verdict_props};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::quorum::MemberStatus;
-use tsunagu_lessons::quorum::slow_vpn::{ROUND_TRIPS, SLUG, SlowVpn, Stage};
+use tsunagu_lessons::quorum::slow_vpn::{LEADER_HOST, ROUND_TRIPS, SLUG, SlowVpn, Stage};
 use tsunagu_lessons::quorum::text::partition::round_trip;
 use tsunagu_lessons::quorum::text::slow_vpn::{self as messages, Discovery, Label};
-use tsunagu_model::quorum::LinkMargin;
-use tsunagu_model::time::Millis;
-use tsunagu_ui::components::Switch;
+use tsunagu_model::quorum::{DomainId, LinkMargin, MemberId, Numbered, World};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The interactive figure.
-pub const FIGURE: Figure = figure!(SLUG, Label::Title, SlowVpn::default());
+pub const FIGURE: Figure = figure!(SLUG, Label::Title, SlowLink::new(SlowVpn::default()));
 
-/// The member that leads at first. It is drawn at the far end, so that no message passes over it
-/// once it has stopped.
-const LEADER: &str = "m1";
-/// How long messages go on being shown after the last stage.
-const TAIL: Millis = Millis(2500);
-/// The shortest playback time in which a message can be seen to travel, in milliseconds.
+/// The shortest playback time in which a request for a vote can be seen to travel, in milliseconds.
 const MIN_HOP: u32 = 140;
 
-/// Returns the playback time of a duration, which is at half speed.
-fn played(time: Millis) -> u32 {
-    2 * time.0 as u32
+/// The reader's choices, and the writes that flow meanwhile.
+#[derive(Clone)]
+struct SlowLink {
+    vpn: SlowVpn,
+    flow: Flow,
 }
 
-/// Returns the stage at the position of the clock.
-fn stage(vpn: SlowVpn, clock: Option<&Clock>) -> Stage {
-    vpn.stages()[clock.map_or(0, Clock::event)].1
+impl SlowLink {
+    fn new(vpn: SlowVpn) -> SlowLink {
+        let flow = Flow::new(vpn.phases());
+        SlowLink { vpn, flow }
+    }
+
+    fn followed_by(&self, vpn: SlowVpn) -> SlowLink {
+        let flow = self.flow.followed_by(vpn.phases());
+        SlowLink { vpn, flow }
+    }
+
+    /// Returns the stage at the position of the clock.
+    fn stage(&self, clock: Option<&Clock>) -> Stage {
+        self.vpn.stages()[clock.map_or(0, Clock::event)].1
+    }
+
+    /// Returns the animations of m2's requests for the vote of m3, and of the replies. Unlike the
+    /// writes, they are to scale, because they race against the election timeout.
+    fn campaign(&self, clock: &Clock) -> Vec<Cue> {
+        let [m2, m3] = [1, 2].map(MemberId::numbered);
+        let route = route::between(self.flow.diagram(), m2, m3);
+        let hop = MIN_HOP.max(half_speed(self.vpn.round_trip()) / 2);
+        let exchange = |at| {
+            let request = Cue::travel(
+                half_speed(at),
+                hop,
+                Token::Request,
+                &route,
+                Direction::Forward,
+            );
+            let reply = Cue::travel(
+                request.arrival(),
+                hop,
+                Token::Reply,
+                &route,
+                Direction::Backward,
+            );
+            [request, reply]
+        };
+        self.vpn
+            .vote_requests(clock.end())
+            .flat_map(exchange)
+            .collect()
+    }
 }
 
 /// An action on one of the figure's controls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Click {
+enum Click {
     /// Moves the slider to this position.
     Slide(usize),
-    /// Stops or restarts the leader.
+    /// Switches the leader's host off or on.
     ToggleLeader,
 }
 
-impl State for SlowVpn {
+impl State for SlowLink {
     type Click = Click;
     type Discovery = Discovery;
 
@@ -55,18 +92,24 @@ impl State for SlowVpn {
     }
 
     fn permalink(&self) -> String {
-        SlowVpn::permalink(*self)
+        self.vpn.permalink()
     }
 
-    fn restore(&self, body: &str) -> Result<SlowVpn, LinkError> {
-        SlowVpn::parse_permalink(body)
+    fn restore(&self, body: &str) -> Result<SlowLink, LinkError> {
+        SlowVpn::parse_permalink(body).map(|vpn| self.followed_by(vpn))
+    }
+
+    fn interrupt(&mut self, clock: &Clock) {
+        self.flow.interrupt(clock);
     }
 
     fn apply(&mut self, click: Click) {
+        let mut vpn = self.vpn;
         match click {
-            Click::Slide(position) => self.position = position.min(ROUND_TRIPS.len() - 1),
-            Click::ToggleLeader => self.is_leader_down = !self.is_leader_down,
+            Click::Slide(position) => vpn.position = position.min(ROUND_TRIPS.len() - 1),
+            Click::ToggleLeader => vpn.is_leader_down = !vpn.is_leader_down,
         }
+        *self = self.followed_by(vpn);
     }
 
     fn is_slide(click: &Click) -> bool {
@@ -74,7 +117,7 @@ impl State for SlowVpn {
     }
 
     fn outcome(&self) -> &'static str {
-        match self.margin() {
+        match self.vpn.margin() {
             LinkMargin::Exceeded => "no-leader",
             _ => "ok",
         }
@@ -91,14 +134,14 @@ impl State for SlowVpn {
     fn shows(&self, discovery: Discovery) -> bool {
         let without_leader = SlowVpn {
             is_leader_down: true,
-            ..*self
+            ..self.vpn
         };
         without_leader.margin() == LinkMargin::Exceeded
-            && self.is_leader_down == (discovery == Discovery::Election)
+            && self.vpn.is_leader_down == (discovery == Discovery::Election)
     }
 
     fn hint(&self, discovery: Discovery, lang: Lang) -> Option<Hint<Click>> {
-        let (click, text) = match (discovery, self.is_leader_down) {
+        let (click, text) = match (discovery, self.vpn.is_leader_down) {
             (Discovery::Local, true) => return None,
             (Discovery::Election, false) => (Click::ToggleLeader, Discovery::Election),
             _ => (Click::Slide(ROUND_TRIPS.len() - 1), Discovery::Local),
@@ -107,57 +150,22 @@ impl State for SlowVpn {
     }
 
     fn clock(&self) -> Option<Clock> {
-        let events = Vec::from_iter(self.stages().into_iter().map(|(time, _)| time));
-        (*self != SlowVpn::default())
-            .then(|| Clock::new(&events, played).with_tail(TAIL, played(TAIL)))
+        Some(self.flow.clock(half_speed, self.vpn == SlowVpn::default()))
     }
 
     fn motion(&self, playback: Option<&Clock>) -> Vec<Cue> {
-        let (world, mut cues) = (self.world(), Vec::new());
-        for message in playback.iter().flat_map(|clock| self.messages(clock.end())) {
-            let route = route(&world, message.from, message.to);
-            let hop =
-                MIN_HOP.max(played(world.placement().round_trip(message.from, message.to)) / 2);
-            let token = if message.is_heartbeat {
-                Token::Data
-            } else {
-                Token::Request
-            };
-            let sent = Cue::travel(played(message.at), hop, token, &route, Direction::Forward);
-            cues.push(Cue::travel(
-                sent.arrival(),
-                hop,
-                Token::Reply,
-                &route,
-                Direction::Backward,
-            ));
-            cues.push(sent);
-        }
+        let mut cues = self.flow.cues(playback);
+        cues.extend(playback.into_iter().flat_map(|clock| self.campaign(clock)));
         cues
     }
 
     fn view(&self, context: &Context<Click>) -> View {
-        let (lang, world) = (context.lang, &self.world());
-        let time = round_trip(self.round_trip(), lang);
-        let stage = stage(*self, context.clock.as_ref());
-        let candidate = world.leader().filter(|_| stage != Stage::Silence);
-        let member = |slot: &MemberSlot| {
-            let badge = match self.status(slot.member, stage) {
-                MemberStatus::Leaderless if Some(slot.member) == candidate => Badge::CANDIDATE,
-                status => Badge::new(status),
-            };
-            badge.voter(&member_name(world, slot.member), lang)
-        };
-        let site = |group: &Group| {
-            html! {
-                <div class="site" data-term="site">
-                    <header><b>{ group.site.as_ref().map(|site| domain_name(world, site.domain)) }</b></header>
-                    <div class="voters">{ for group.slots.iter().map(member) }</div>
-                </div>
-            }
-        };
-        let link = |target: &ClickTarget| {
-            html! { <span class="link" data-domain="vpn"><b>{ domain_name(world, target.domain) }</b><small>{ &time }</small></span> }
+        let (lang, clock) = (context.lang, context.clock.as_ref());
+        let (stage, time) = (self.stage(clock), round_trip(self.vpn.round_trip(), lang));
+        let parts = Parts {
+            world: &self.flow.phase(clock).world,
+            context,
+            time: &time,
         };
         let oninput = context.on_click.reform(|event: InputEvent| {
             let slider: HtmlInputElement = event.target_unchecked_into();
@@ -167,7 +175,7 @@ impl State for SlowVpn {
             class: "quorum".into(),
             body: html! {
                 <>
-                    { Picture { world, site: &site, link: Some(&link) }.render() }
+                    { self.flow.render(CLIENT, &parts, clock, lang) }
                     <div class="controls">
                         <span aria-hidden="true">{ Label::RoundTrip.text(lang) }</span>
                         <input
@@ -175,29 +183,42 @@ impl State for SlowVpn {
                             class={classes!(matches!(context.next, Some(Click::Slide(_))).then_some("suggested"))}
                             data-action="round-trip"
                             max={(ROUND_TRIPS.len() - 1).to_string()}
-                            value={self.position.to_string()}
+                            value={self.vpn.position.to_string()}
                             aria-label={Label::RoundTrip.text(lang)}
                             aria-valuetext={time.clone()}
                             {oninput}
                         />
-                        <Switch
-                            action="toggle-leader"
-                            on={!self.is_leader_down}
-                            suggested={context.next == Some(Click::ToggleLeader)}
-                            ontoggle={context.on_click.reform(|()| Click::ToggleLeader)}
-                        >
-                            <b>{ LEADER }</b>
-                        </Switch>
                     </div>
                 </>
             },
             verdicts: vec![verdict_props(
-                messages::verdict(*self, stage, lang),
+                messages::verdict(self.vpn, stage, lang),
                 stage == Stage::Result && self.outcome() != "ok",
             )],
             takeaway: Label::Takeaway.text(lang),
             ..View::default()
         }
+    }
+}
+
+/// The switch of the leader's host, and the round-trip time on the VPN.
+struct Parts<'a> {
+    world: &'a World,
+    context: &'a Context<Click>,
+    time: &'a str,
+}
+
+impl Controls for Parts<'_> {
+    fn switch(&self, target: &ClickTarget) -> Option<Switch> {
+        (domain_name(self.world, target.domain) == LEADER_HOST).then(|| Switch {
+            action: "toggle-leader",
+            suggested: self.context.next == Some(Click::ToggleLeader),
+            onclick: self.context.on_click.reform(|()| Click::ToggleLeader),
+        })
+    }
+
+    fn note(&self, domain: DomainId) -> Html {
+        html! { if is_link(self.world, domain) { <small>{ self.time }</small> } }
     }
 }
 
@@ -209,26 +230,26 @@ mod tests {
     use std::hash::Hash;
     use tsunagu_lessons::truth::Check;
 
-    impl Explorable for SlowVpn {
+    impl Explorable for SlowLink {
         fn clicks(&self, _: Option<&Clock>) -> Vec<Click> {
             let slides = (0..ROUND_TRIPS.len()).map(Click::Slide);
             slides.chain([Click::ToggleLeader]).collect()
         }
 
         fn situation(&self) -> impl Hash {
-            (self.position, self.is_leader_down)
+            (self.vpn.position, self.vpn.is_leader_down)
         }
 
         fn check_verdict(&self, clock: Option<&Clock>) -> Vec<Check> {
-            truth::check(*self, stage(*self, clock))
+            truth::check(self.vpn, self.stage(clock))
         }
 
         fn check_hint(&self, hint: &Hint<Click>, after: &Self) -> Option<Check> {
-            hint.check::<Discovery, _>(self, after)
+            hint.check::<Discovery, _>(&self.vpn, &after.vpn)
         }
 
         fn is_solved(&self) -> bool {
-            self.margin() == LinkMargin::Exceeded
+            self.vpn.margin() == LinkMargin::Exceeded
         }
     }
 }

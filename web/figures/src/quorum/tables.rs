@@ -3,8 +3,7 @@
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::quorum::text::{self as messages, Label};
 use tsunagu_lessons::quorum::{Plan, Preset};
-use tsunagu_model::Model;
-use tsunagu_model::quorum::{ClusterFunction, Command, DomainKind, Domains};
+use tsunagu_model::quorum::{DomainKind, Domains};
 use yew::prelude::*;
 
 /// Compares the example placements. Each name links to that placement in the `quorum` figure.
@@ -50,37 +49,11 @@ pub fn placements(lang: Lang) -> Html {
 }
 
 /// Answers the article's four questions about power, site and link failures for the two-site
-/// placement, and renders the runbook for that placement below the answers.
+/// placement.
 pub fn answers(lang: Lang) -> Html {
     let world = Preset::TwoSites.world();
     let answer = |lines: Vec<String>| {
         html! { <li>{ for lines.into_iter().map(|line| html! { <div>{ line }</div> }) }</li> }
     };
-    html! {
-        <>
-            <ol>{ for messages::answers(&world, lang).map(answer) }</ol>
-            <details>
-                <summary>{ Label::Runbook.text(lang) }</summary>
-                <pre>{ messages::runbook(&world, lang) }</pre>
-            </details>
-        </>
-    }
-}
-
-/// Lists which Kubernetes functions keep working without quorum.
-pub fn functions(lang: Lang) -> Html {
-    let mut world = Preset::TwoSites.world();
-    // Fail every domain, so that etcd has no quorum.
-    world
-        .apply(&Command::Fail(world.placement().domain_ids()))
-        .expect("the placement's own domains can fail");
-    let item = |function| {
-        let mark = if world.is_available(function) {
-            "✓ "
-        } else {
-            "✕ "
-        };
-        html! { <li>{ mark }{ messages::cluster_function(function, lang) }</li> }
-    };
-    html! { <ul class="bulleted">{ for ClusterFunction::ALL.map(item) }</ul> }
+    html! { <ol>{ for messages::answers(&world, lang).map(answer) }</ol> }
 }

@@ -203,15 +203,15 @@ fn failed_node(world: &World, history: &[Event]) -> Terminal {
 }
 
 /// Shows the cluster after the PVC and then its pod have been created, with a minute for the
-/// controllers to act on each. Until the first click, the PVC has only just been created or,
+/// controllers to act on each. Until the result is shown, the PVC has only just been created or,
 /// in a small figure, does not exist.
 fn pv_binding(scene: pv_binding::Scene, clicks: &[pv_binding::UserAction]) -> Terminal {
     let request = scene.request(clicks);
-    let exists = scene == pv_binding::Scene::Full || !clicks.is_empty();
+    let exists = scene == pv_binding::Scene::Full || scene.reveals(clicks);
     let mut world = request.cluster();
     let create = |size| world.apply(&Command::CreateClaim(request.claim(size))).ok();
     let created = request.quantity().ok().filter(|_| exists).and_then(create);
-    let runs_controllers = created.is_some() && !clicks.is_empty();
+    let runs_controllers = created.is_some() && scene.reveals(clicks);
     let mut history = created.unwrap_or_default();
     if runs_controllers {
         let minute = Command::Advance(Millis::minutes(1));

@@ -36,9 +36,6 @@ texts! {
         Failure: "障害箇所", "Failure";
         Impact: "影響", "Impact";
         Steps: "対処", "What to do";
-        NoSteps:
-            "止まった箇所を復旧する。Kubernetes 側の操作は不要。",
-            "Restore the failed part. No Kubernetes action is needed.";
     }
 }
 

@@ -35,15 +35,23 @@ pub struct Cluster {
     is_valid: bool,
     is_bound: bool,
     /// The PV of the PVC, unless it has none or that was provisioned.
-    chosen: Option<&'static StaticVolume>,
-    is_running: bool,
+    pub(super) chosen: Option<&'static StaticVolume>,
+    pub(super) is_running: bool,
 }
 
 impl Cluster {
     /// Creates the PVC that these actions describe, and then its pod.
     #[must_use]
     pub fn after(scene: Scene, actions: &[UserAction]) -> Cluster {
-        let request = scene.request(actions);
+        Cluster {
+            has_clicks: !actions.is_empty(),
+            inspected: inspected(actions).map(|index| &VOLUMES[index]),
+            ..Cluster::with(scene.request(actions))
+        }
+    }
+
+    /// Creates the PVC of a request, and then its pod.
+    pub(super) fn with(request: Request) -> Cluster {
         let mut world = request.cluster();
         let wait = Command::Advance(Millis::minutes(2));
         let is_valid = request.quantity().is_ok_and(|size| {
@@ -55,11 +63,11 @@ impl Cluster {
         let claim = world.claims().find(|(_, claim)| claim.bound);
         let volume = claim.and_then(|(_, claim)| claim.volume);
         Cluster {
-            has_clicks: !actions.is_empty(),
-            inspected: inspected(actions).map(|index| &VOLUMES[index]),
+            has_clicks: true,
+            inspected: None,
             is_valid,
             is_bound: volume.is_some(),
-            chosen: volume.and_then(|id| Some(&VOLUMES[*scene.volumes().get(id.index())?])),
+            chosen: volume.and_then(|id| Some(&VOLUMES[*request.shelf.get(id.index())?])),
             is_running: world.pods().any(|(_, pod)| pod.process_running),
             request,
         }
@@ -77,11 +85,11 @@ impl Cluster {
         self.is_running && self.chosen == Some(&VOLUMES[RESTORED_VOLUME])
     }
 
-    fn is_provisioned(&self) -> bool {
+    pub(super) fn is_provisioned(&self) -> bool {
         self.is_bound && self.chosen.is_none()
     }
 
-    fn is_too_small(&self, volume: &StaticVolume) -> bool {
+    pub(super) fn is_too_small(&self, volume: &StaticVolume) -> bool {
         (self.request.quantity()).is_ok_and(|size| volume.quantity() < size)
     }
 
@@ -114,8 +122,8 @@ impl Cluster {
             && !(is_matched_by_scheduler && self.is_on_other_node(volume))
     }
 
-    fn smallest_match(&self) -> Option<&'static StaticVolume> {
-        let volumes = self.request.scene.volumes().iter().map(|&it| &VOLUMES[it]);
+    pub(super) fn smallest_match(&self) -> Option<&'static StaticVolume> {
+        let volumes = self.request.shelf.iter().map(|&it| &VOLUMES[it]);
         (volumes.filter(|it| self.matches(it))).min_by_key(|it| it.quantity())
     }
 }
@@ -208,13 +216,6 @@ impl Suggestion<Cluster> for Discovery {
             Discovery::NoClass => after.has_restored_volume(),
             Discovery::WrongNode => old.value_of(Field::Node) != new.value_of(Field::Node),
             Discovery::RightNode => delays,
-            Discovery::Outranked => after.inspected == after.smallest_match(),
-            Discovery::SizeOnly => delays && before.chosen != after.chosen,
-            Discovery::Unsupported => {
-                let shares = |it: &Request| it.modes.contains(AccessMode::ReadWriteMany);
-                new.storage_class() == Some("standard")
-                    && (old.omits_class() != new.omits_class() || (!shares(old) && shares(new)))
-            }
         }
     }
 }

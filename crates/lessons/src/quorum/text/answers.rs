@@ -1,7 +1,7 @@
-//! Describes how a placement of etcd members tolerates failures, and generates its runbook.
+//! Describes how a placement of etcd members tolerates failures.
 
+use super::TemplateArgs;
 use super::messages::AnswerText;
-use super::{TemplateArgs, advice, single_points_of_failure};
 use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -25,45 +25,6 @@ pub fn answers(world: &World, lang: Lang) -> [Vec<String>; 4] {
         link_answer(world, lang),
         survivor_answer(world, lang),
     ]
-}
-
-/// Returns a runbook with one item per line: the placement's single points of failure, the four
-/// answers, and the recovery steps.
-#[must_use]
-pub fn runbook(world: &World, lang: Lang) -> String {
-    let mut text = String::from(AnswerText::Heading.text(lang));
-    let mut add = |line: &str| {
-        text += "\n- ";
-        text += line;
-    };
-    if let Some(points) = single_points_of_failure(world, lang) {
-        add(&points);
-    }
-    for line in answers(world, lang).iter().flatten() {
-        add(line);
-    }
-    add(&advice(world, lang));
-    for line in [AnswerText::Wait, AnswerText::Fence, AnswerText::Recover] {
-        add(line.text(lang));
-    }
-    // For each site whose failure loses quorum, state whether the surviving members have every
-    // committed write.
-    for site in healthy_domains(world, DomainKind::Site).iter() {
-        let remaining = after_failure(world, site);
-        if remaining.leader().is_none() {
-            let up = remaining.voters_up();
-            let template = if world.have_all_writes(up) {
-                AnswerText::HasAllWrites
-            } else {
-                AnswerText::MayLackWrites
-            };
-            if !up.is_empty() {
-                add(&render(world, template, site, up, lang));
-            }
-        }
-    }
-    add(AnswerText::Replace.text(lang));
-    text
 }
 
 fn healthy_domains(world: &World, kind: DomainKind) -> Domains {

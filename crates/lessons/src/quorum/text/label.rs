@@ -21,14 +21,14 @@ texts! {
         Down: "停止", "down";
         Learner: "ラーナー", "learner";
         Unstarted: "未起動", "unstarted";
-        Votes: "票", "Votes";
+        Committed: "コミット", "committed";
+        Waiting: "待ち", "waiting";
         VoteCounts: "有効な 1 票", "one vote that counts";
         VoteCutOff: "分断された 1 票", "one vote that is cut off";
         VoteLost: "失われた 1 票", "one lost vote";
         Quorum: "クォーラム", "Quorum";
         SmallestCut: "停止する条件", "Weakest point";
         ToleratedSites: "失える拠点", "Sites you can lose";
-        Runbook: "この配置の runbook の文例", "A sample runbook for this placement";
     }
 }
 

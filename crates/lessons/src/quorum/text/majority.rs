@@ -23,11 +23,14 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Discovery {
         Survives:
-            "試しに、「host-1」の電源を抜いてみよう。",
-            "Put it to the test, and pull the plug on “host-1”.";
+            "試しに、「host-3」の電源を切ってみよう。",
+            "Put it to the test, and switch off “host-3”.";
         Stops:
             "では、ネットワークスイッチの「switch-a」が 1 つ壊れたら？",
             "What if the network switch, “switch-a”, fails instead?";
+        Recovers:
+            "たまった書き込みは、どうなるだろう。「{domain}」を戻してみよう。",
+            "What becomes of the waiting writes? Switch “{domain}” back on.";
     }
 }
 

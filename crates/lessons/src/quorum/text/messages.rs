@@ -95,8 +95,7 @@ texts! {
             "Only connected members count toward quorum.";
         SingleFailure: "{domains} の障害で停止", "stops without {domains}";
         MultipleFailures: "{count} か所の障害で停止", "stops after {count} failures";
-        Needed: "必要 {needed} 台", "{needed} needed";
-        SinglePoints: "単一障害点：{domains}。", "Single points of failure: {domains}.";
+        Needed: "{needed} 票が必要", "Needs {needed} votes";
         EmptyList: "なし", "none";
     }
 }
@@ -122,24 +121,8 @@ texts! {
 }
 
 texts! {
-    /// Names of kinds of failure domain, example placements and cluster functions.
+    /// The names of the example placements.
     pub(crate) enum Name {
-        Site: "拠点", "site";
-        Sites: "拠点", "sites";
-        Host: "ホスト", "host";
-        Hosts: "ホスト", "hosts";
-        Rack: "ラック", "rack";
-        Racks: "ラック", "racks";
-        Power: "電源", "power source";
-        PowerSources: "電源", "power sources";
-        Switch: "スイッチ", "switch";
-        Switches: "スイッチ", "switches";
-        Storage: "ストレージ", "storage system";
-        StorageSystems: "ストレージ", "storage systems";
-        Link: "回線", "link";
-        Links: "回線", "links";
-        Software: "共通のソフトウェア", "software component";
-        SoftwareComponents: "共通のソフトウェア", "software components";
         TwoSites: "2 拠点", "two sites";
         SharedHypervisor: "2 拠点、ホスト共有", "two sites, shared host";
         OneHypervisor: "1 ホスト", "one host";
@@ -147,56 +130,11 @@ texts! {
         HubAndSpoke: "3 拠点、site-a 経由", "three sites via site-a";
         FourVoters: "3 拠点に 4 台", "four members";
         SharedIsp: "3 拠点、ISP 共有", "three sites, one ISP";
-        RunningPods: "実行中の Pod は動き続ける", "existing pods keep running";
-        ContainerRestarts:
-            "クラッシュしたコンテナは同じノードで再起動する",
-            "crashed containers restart on the same node";
-        ExistingServices:
-            "Service と DNS は最後の状態のまま応答する",
-            "Services and DNS keep serving their last known state";
-        NewPods: "Pod の作成、スケール、ロールアウト", "pods are created, scaled and rolled out";
-        EndpointUpdates:
-            "Pod の増減や障害に応じたエンドポイントの更新",
-            "endpoints are updated as pods start, stop or fail";
-        NodeFailures:
-            "ノード障害の検知と Pod の再作成",
-            "node failures are detected and pods are replaced";
-        VolumeOperations:
-            "ボリュームのプロビジョニング、アタッチ、デタッチ",
-            "volumes are provisioned, attached and detached";
-        CredentialRenewal: "証明書とトークンの更新", "certificates and tokens are renewed";
     }
 }
 
 texts! {
-    /// Recommendations for changing a placement.
-    pub(crate) enum Advice {
-        Survives:
-            "どの{kind}を 1 つ失っても書き込める。",
-            "Writes survive the loss of any one {kind}.";
-        AtRisk:
-            "{kind}を 1 つ失うだけで、書き込みが止まるおそれがある。",
-            "Losing a single {kind} can stop writes.";
-        AddDomain: "{kind}を 1 つ追加する。", "Add a {kind}.";
-        AddDomains: "{kinds}を {count} つ追加する。", "Add {count} {kinds}.";
-        MoveMember:
-            "投票メンバーを 1 台、別の{kind}に移す。",
-            "Move one voting member to a different {kind}.";
-        MoveMembers:
-            "投票メンバーを {count} 台、別の{kinds}に移す。",
-            "Move {count} voting members to different {kinds}.";
-        AddMember: "投票メンバーを 1 台追加する。", "Add one voting member.";
-        AddMembers: "投票メンバーを {count} 台追加する。", "Add {count} voting members.";
-        RemoveMember: "投票メンバーを 1 台削除する。", "Remove one voting member.";
-        RemoveMembers: "投票メンバーを {count} 台削除する。", "Remove {count} voting members.";
-        BypassTransit:
-            "{domains} を経由しない経路を、ほかのメンバー間に用意する。メンバーは分散しているが、ネットワーク経路が分散していない。",
-            "Connect the other members by routes that bypass {domains}: the members are spread out, but the network paths are not.";
-    }
-}
-
-texts! {
-    /// Answers to the four questions in [`answers`](super::answers()), and the runbook entries.
+    /// Answers to the four questions in [`answers`](super::answers()).
     pub(crate) enum AnswerText {
         PowerLoss:
             "同時に電源を失う投票メンバーは最大 {count} 台（{domain}）。",
@@ -233,24 +171,5 @@ texts! {
         CachedReads:
             "書き込みが止まってから {earliest}〜{latest} 秒ほどは、API サーバーが watch キャッシュから読み取りに応答する。これに依存してはいけない。",
             "For {earliest} to {latest} s after writes stop, API servers still serve reads from their watch cache. Do not rely on this.";
-        Heading: "etcd の配置と障害時の対応", "etcd placement and failure response";
-        Wait:
-            "一時的な障害（電源や回線が復旧する）なら、何もしない。復旧後にリーダーが選出され、書き込みが再開する。",
-            "If the failure is temporary (power or a link will return), do nothing. A leader will be elected, and writes will resume.";
-        Fence:
-            "恒久的な障害なら、失った側が二度と起動しないことを確認してから復旧する。両方が動くとスプリットブレインになる。",
-            "If the failure is permanent, first make sure that the lost members can never start again. Running both sides causes a split brain.";
-        Recover:
-            "まずスナップショットからの復元を検討し、残った 1 台で強制的にクラスターを作るのは最後の手段にする。どちらの方法でも、直近の書き込みを失う可能性がある。",
-            "Prefer restoring a snapshot to forcing a new cluster from the surviving member. Either can lose recent writes.";
-        MayLackWrites:
-            "{domain} を失った後に残る {members} には、コミット済みの書き込みが欠けている可能性がある。欠ける量はレプリケーションの遅延で決まり、上限はない。",
-            "Without {domain}, committed writes may be missing from {members}. How many depends on replication lag, which is unbounded.";
-        HasAllWrites:
-            "{domain} を失った後に残る {members} には、コミット済みの書き込みがすべてある。",
-            "Without {domain}, every committed write survives on {members}.";
-        Replace:
-            "メンバーを入れ替えるときは、故障したメンバーを削除してから追加する。順序を逆にしない。",
-            "To replace a member, remove the failed one first and then add the new one, never the reverse.";
     }
 }

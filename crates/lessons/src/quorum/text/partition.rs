@@ -20,7 +20,10 @@ texts! {
         Takeaway:
             "VPN で増えるのは遅延で、票ではない。切れれば、過半数の側しか書き込めない。",
             "A VPN adds latency, not votes. When it fails, only the side with the majority can write.";
-        Write: "書き込む", "Write here";
+        WriteInA: "site-a から書く", "Write from site-a";
+        WriteInB: "site-b から書く", "Write from site-b";
+        ClientInA: "site-a から", "From site-a";
+        ClientInB: "site-b から", "From site-b";
         MakeLeader: "リーダーにする", "Make it the leader";
         Steps: "経過", "Steps";
     }
@@ -31,17 +34,17 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Discovery {
         LocalCommit:
-            "まずはリーダーのいる site-a で、「書き込む」を押してみよう。",
-            "Start in the leader's own site, site-a, with “Write here”.";
+            "まずはリーダーと同じ拠点で試す。「site-a から書く」を押そう。",
+            "Start in the leader's own site: “Write from site-a”.";
         RemoteCommit:
-            "同じ site-a の「書き込む」に、今度はどれだけかかるだろう。",
-            "How long will “Write here” take in site-a now?";
+            "同じ「site-a から書く」に、今度はどれだけかかるだろう。",
+            "How long will “Write from site-a” take now?";
         Failover:
             "ここで「vpn」を切ると、リーダーが少数派に取り残される。",
             "Cut the “vpn”, and the leader is stranded on the smaller side.";
         MinorityWrite:
-            "取り残された site-b でも、「書き込む」を試しておこう。",
-            "Try “Write here” in the isolated site-b.";
+            "取り残された側はどうだろう。「site-b から書く」で試そう。",
+            "What about the isolated side? “Write from site-b”.";
     }
 }
 
@@ -102,6 +105,9 @@ texts! {
         LeaderKept:
             "リーダーは {leader} のままで、site-a の書き込みは止まらない。",
             "{leader} stays the leader, and site-a keeps writing.";
+        ClientCutOff:
+            "リーダーは {leader} だが、site-b の書き込みはそこへ届かない。",
+            "{leader} is the leader, but the writes from site-b cannot reach it.";
         NobodyCommits: "どちらの拠点もコミットできない。", "Neither site can commit.";
         NobodyNoticed:
             "{member} はまだリーダーのつもりだが、2 票目が届かない。site-a はハートビートを待っている。",
@@ -128,9 +134,8 @@ texts! {
 texts! {
     /// The steps of a write and of a failover.
     enum StepText {
-        Forward: "{member} がリーダーに転送", "{member} forwards to the leader";
-        Receive: "リーダーが直接受信", "The leader receives it";
-        Replicate: "{leader} が 2 票目を得る", "{leader} gets a second vote";
+        Forward: "リーダーに届ける", "Reach the leader";
+        Replicate: "2 票目を得る", "Get a second vote";
         Commit: "コミット", "Committed";
         Cut: "VPN が切れる", "The VPN fails";
         Elected: "{leader} が当選", "{leader} is elected";
@@ -182,7 +187,17 @@ fn explain(partition: &Partition) -> Result<(Tone, Message, Message), &Rejection
         Side::Majority => Message::NearbyVote,
         Side::Minority => Message::RemoteVote,
     };
+    let is_client_cut_off = partition.is_cut() && partition.client == Side::Minority;
     Ok(match &partition.outcome {
+        Outcome::LeaderKept | Outcome::LeaderMoved | Outcome::Failover(Stage::Elected)
+            if is_client_cut_off =>
+        {
+            (
+                Tone::Danger,
+                Message::ClientCutOff,
+                Message::NoSecondCluster,
+            )
+        }
         Outcome::Initial | Outcome::LeaderMoved => (Tone::Plain, Message::Leads, second_vote),
         Outcome::Committed(commit) => (Tone::Success, Message::Committed, latency_reason(*commit)),
         Outcome::Rejected(click, Rejection::LeaderUnreachable { .. }) => {
@@ -213,28 +228,21 @@ fn explain(partition: &Partition) -> Result<(Tone, Message, Message), &Rejection
     })
 }
 
-/// Describes the two round trips of a write, and their sum.
+/// Describes the two round trips of a write, and their sum. Without a commit, their times are open.
 #[must_use]
-pub fn commit_steps(partition: &Partition, commit: Commit, lang: Lang) -> [Step; 3] {
-    let args = TemplateArgs {
-        member: Some(commit.via),
-        ..template_args(partition)
-    };
-    let arrival = if commit.via == partition.leader() {
-        StepText::Receive
-    } else {
-        StepText::Forward
+pub fn commit_steps(commit: Option<Commit>, lang: Lang) -> [Step; 3] {
+    let step = |sign, time: fn(Commit) -> Millis, text: StepText| Step {
+        time: commit.map_or(format!("{sign}? ms"), |it| {
+            format!("{sign}{} ms", time(it).0)
+        }),
+        range: None,
+        description: text.text(lang).into(),
     };
     [
-        ("", commit.forwarding, arrival),
-        ("+ ", commit.replication, StepText::Replicate),
-        ("= ", commit.latency(), StepText::Commit),
+        step("", |it| it.forwarding, StepText::Forward),
+        step("+ ", |it| it.replication, StepText::Replicate),
+        step("= ", Commit::latency, StepText::Commit),
     ]
-    .map(|(sign, time, text)| Step {
-        time: format!("{sign}{} ms", time.0),
-        range: None,
-        description: args.fill(text.text(lang), &partition.world, lang),
-    })
 }
 
 /// Describes a stage of a failover.

@@ -4,6 +4,7 @@ pub mod truth;
 
 use super::TemplateArgs;
 use crate::Verdict;
+use crate::quorum::Phase;
 use crate::quorum::placement::{Finding, FourthMember, Layout};
 use alloc::string::String;
 use tsunagu_i18n::template::fill;
@@ -23,7 +24,7 @@ texts! {
         Learner: "ラーナー", "learner";
         Voter: "投票メンバー", "voting member";
         SinglePoint: "SPOF", "SPOF";
-        SinglePointLegend: "失うと書き込みが止まる", "Losing it stops writes";
+        Survived: "止まっても書き込める", "writes survive its loss";
     }
 }
 
@@ -81,9 +82,17 @@ texts! {
 }
 
 texts! {
+    /// The sentences of the verdict on one failure.
+    enum Trial {
+        Survived: "{domain} が止まっても、書き込める。", "Without {domain}, writes continue.";
+        Fatal: "{domain} が止まると、書き込めない。", "Without {domain}, writes stop.";
+        Votes: "{total} 票中 {count} 票が残っている。", "{count} of {total} votes are left.";
+    }
+}
+
+texts! {
     /// A label with placeholders.
     enum Phrase {
-        VotesWithout: "{site} 停止時", "Without {site}";
         Move: "{member} を {host} に移す", "Move {member} to {host}";
     }
 }
@@ -113,6 +122,31 @@ pub fn verdict(layout: Layout, lang: Lang) -> Verdict {
     }
 }
 
+/// Returns the verdict on the failure of one of the [trials](Layout::trials).
+#[must_use]
+pub fn trial_verdict(trial: &Phase, lang: Lang) -> Verdict {
+    let ((tone, summary), votes) = (explain_trial(trial), trial.votes());
+    let args = TemplateArgs {
+        domains: trial.world.failed(),
+        count: votes.connected.len() as u32,
+        total: votes.total,
+        ..TemplateArgs::default()
+    };
+    Verdict {
+        tone,
+        summary: args.fill(summary.text(lang), &trial.world, lang),
+        reason: args.fill(Trial::Votes.text(lang), &trial.world, lang),
+    }
+}
+
+/// Chooses the summary of a [`trial_verdict`].
+fn explain_trial(trial: &Phase) -> (Tone, Trial) {
+    match trial.committer() {
+        Some(_) => (Tone::Success, Trial::Survived),
+        None => (Tone::Danger, Trial::Fatal),
+    }
+}
+
 /// Chooses the summary and the reason of a [`verdict`].
 fn explain(layout: Layout) -> (Tone, [Message; 2]) {
     let summary = match layout.finding() {
@@ -139,12 +173,6 @@ pub fn fourth(fourth: FourthMember, lang: Lang) -> &'static str {
         FourthMember::Voter => Label::Voter,
     };
     label.text(lang)
-}
-
-/// Returns the label of the bar that shows the votes left after a site fails.
-#[must_use]
-pub fn votes_label(site: &str, lang: Lang) -> String {
-    fill(Phrase::VotesWithout.text(lang), &[("site", site)])
 }
 
 /// Returns the accessible name of the button that moves a member to a host.

@@ -34,7 +34,7 @@ texts! {
             "Time runs out before the vote returns, so m2 starts over.";
         Local:
             "m3 の応答は {time} ミリ秒遅れるが、コミットはそれを待たない。",
-            "m3 answers each heartbeat {time} ms later, but no commit waits for it.";
+            "m3 answers {time} ms later, but no commit waits for it.";
         LocalReason: "m1 と m2 だけで過半数になるからだ。", "m1 and m2 are a majority.";
         Elected:
             "m2 が選ばれ、コミットのたびに {time} ミリ秒かかる。",
@@ -65,8 +65,8 @@ texts! {
             "「VPN の往復時間」を、右端まで動かしてみよう。",
             "Drag “Round trip of the VPN” to the end.";
         Election:
-            "ここでリーダー「m1」のスイッチを切ると、m3 の票が必要になる。",
-            "Switch off the leader, “m1”, so that m3's vote is needed.";
+            "ここでリーダーの「host-1」を止めると、m3 の票が必要になる。",
+            "Switch off the leader's “host-1”, so that m3's vote is needed.";
     }
 }
 

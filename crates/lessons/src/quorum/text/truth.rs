@@ -56,7 +56,7 @@ impl Statement<World> for StatusText {
                 !named.members.is_empty() && named.members.iter().all(fails)
             }
             // A label must not be the verdict.
-            SingleFailure | MultipleFailures | Needed | SinglePoints | EmptyList => false,
+            SingleFailure | MultipleFailures | Needed | EmptyList => false,
         }
     }
 }

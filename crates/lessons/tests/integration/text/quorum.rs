@@ -6,9 +6,7 @@ use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::quorum::Preset;
 use tsunagu_lessons::quorum::text as messages;
 use tsunagu_model::Model;
-use tsunagu_model::quorum::{
-    ClusterFunction, Command, DomainKind, Domains, PlacementChange, Rejection, Rule, World,
-};
+use tsunagu_model::quorum::{Command, Domains, Rejection, Rule, World};
 use tsunagu_tests::placements::member;
 use tsunagu_tests::text::assert_well_formed;
 
@@ -62,12 +60,6 @@ fn fixed_texts_are_in_the_right_language() {
         for &rule in Rule::ALL {
             assert_well_formed(messages::rule(rule, lang), lang);
         }
-        for kind in DomainKind::ALL {
-            assert_well_formed(messages::kind(kind, lang), lang);
-        }
-        for function in ClusterFunction::ALL {
-            assert_well_formed(messages::cluster_function(function, lang), lang);
-        }
         for preset in Preset::ALL {
             assert_well_formed(messages::placement_name(preset, lang), lang);
         }
@@ -96,18 +88,8 @@ fn every_state_has_a_verdict() {
                         world.leader().is_none(),
                         "{verdict:?}"
                     );
-                    if let Some(points) = messages::single_points_of_failure(&world, lang) {
-                        assert_well_formed(&points, lang);
-                        assert!(world.leader().is_some());
-                    }
                     verdicts.insert([verdict.summary, verdict.reason]);
                 }
-            }
-        }
-        for kind in DomainKind::ALL {
-            let change = start.placement().recommend_change(kind);
-            for lang in Lang::ALL {
-                assert_well_formed(&messages::describe_change(&start, kind, change, lang), lang);
             }
         }
     }
@@ -128,10 +110,6 @@ fn two_site_verdicts_render_as_expected() {
             "過半数があればよいので、どの 1 台が止まっても困らない。"
         ]
     );
-    assert_eq!(
-        messages::single_points_of_failure(&world, Lang::Ja).unwrap(),
-        "単一障害点：site-a、switch-a、ups-a、array-a。"
-    );
     let vpn = Domains::singleton(world.domain_named("vpn").unwrap());
     world.apply(&Command::Fail(vpn)).unwrap();
     assert_eq!(
@@ -148,23 +126,12 @@ fn two_site_verdicts_render_as_expected() {
             "Ordinary reads fail on m3 too."
         ]
     );
-    let site = world.placement().recommend_change(DomainKind::Site);
-    assert_eq!(
-        messages::describe_change(&world, DomainKind::Site, site, Lang::En),
-        "Losing a single site can stop writes. Add a site. Move one voting member to a different site."
-    );
-    let two_more = site.map(|change| PlacementChange {
-        new_domains: 2,
-        ..change
-    });
-    let advice = messages::describe_change(&world, DomainKind::Switch, two_more, Lang::En);
-    assert!(advice.contains("Add 2 switches."), "{advice}");
 }
 
-/// Checks the runbook and `messages::answers`, which explains the effect of power, site and link
+/// Checks `messages::answers`, which explains the effect of power, site and link
 /// failures, for every built-in placement and every leader.
 #[test]
-fn every_placement_has_a_failure_analysis_and_a_runbook() {
+fn every_placement_has_a_failure_analysis() {
     for preset in Preset::ALL {
         for leader in 1..=3 {
             let mut world = preset.world();
@@ -175,11 +142,6 @@ fn every_placement_has_a_failure_analysis_and_a_runbook() {
                 for line in answers.iter().flatten() {
                     assert_well_formed(line, lang);
                 }
-                let runbook = messages::runbook(&world, lang);
-                for line in runbook.lines() {
-                    assert_well_formed(line, lang);
-                }
-                assert!(runbook.lines().count() >= 8, "{runbook}");
             }
         }
     }
@@ -201,12 +163,8 @@ fn two_site_analysis_describes_site_and_link_failures() {
         "{remaining:?}"
     );
     assert_eq!(remaining[1], "Without site-b, writes go through m1 and m2.");
-    assert!(
-        messages::runbook(&world, Lang::En).contains("committed writes may be missing from m3")
-    );
     world.apply(&Command::MoveLeader(member(3))).unwrap();
     let [_, _, links, _] = messages::answers(&world, Lang::En);
     let expected = "If vpn goes down, the leader, m3, steps down in 0.9 to 2 s, and writes pause for 0.8 to 4 s.";
     assert_eq!(links, [expected]);
-    assert!(messages::runbook(&world, Lang::En).contains("every committed write survives on m3"));
 }

@@ -1,7 +1,7 @@
 //! The [conditions](crate::truth) of the verdicts and hints of the `majority` figure.
 
 use super::{Discovery, Reason, reason};
-use crate::quorum::text::truth::{self, fails_only};
+use crate::quorum::text::truth::{self, fails_only, writers};
 use crate::truth::{Check, Statement, Suggestion};
 use alloc::vec::Vec;
 use tsunagu_model::quorum::World;
@@ -28,8 +28,9 @@ impl Statement<World> for Reason {
 impl Suggestion<World> for Discovery {
     fn is_true(self, before: &World, after: &World) -> bool {
         match self {
-            Discovery::Survives => fails_only("host-1", before, after),
+            Discovery::Survives => fails_only("host-3", before, after),
             Discovery::Stops => fails_only("switch-a", before, after),
+            Discovery::Recovers => writers(before).is_empty() && after.failed().is_empty(),
         }
     }
 }

@@ -45,6 +45,10 @@ impl Statement<Partition> for Message {
             }
             StillLeads | NoTimeout => m3_status == Leader && !partition.is_cut(),
             LeaderKept => had_no_election && writers(world).contains(leader),
+            ClientCutOff => {
+                let phases = partition.phases();
+                has_leader && phases.iter().all(|phase| phase.committer().is_none())
+            }
             Elected => has_leader && partition.failover.is_some_and(|it| it.successor == leader),
             TwoLeaders => has_leader && m3_status == IsolatedLeader,
             SteppedDown | NoMajorityHeard => has_leader && m3_status == Leaderless,

@@ -1,20 +1,38 @@
 //! The [conditions](crate::truth) of the verdicts and hints of the `placement` figure.
 
-use super::{Discovery, HintText, Message, explain};
+use super::{Discovery, HintText, Message, Trial, explain, explain_trial};
+use crate::quorum::Phase;
 use crate::quorum::placement::{FourthMember, Host, Layout};
-use crate::quorum::text::truth::stops_writes;
+use crate::quorum::text::truth::{stops_writes, writers};
 use crate::truth::{Check, Statement, Suggestion};
 use alloc::vec::Vec;
 use tsunagu_model::quorum::{MemberId, Numbered};
 
-/// Evaluates the sentences of the verdict on a layout.
+/// Evaluates the sentences of the verdict on one of the trials or, without one, on the layout.
 #[must_use]
-pub fn check(layout: Layout) -> Vec<Check> {
-    let (_, sentences) = explain(layout);
-    sentences.map(|it| it.check(&layout)).into()
+pub fn check(layout: Layout, trial: Option<&Phase>) -> Vec<Check> {
+    match trial {
+        Some(trial) => [explain_trial(trial).1, Trial::Votes]
+            .map(|it| it.check(trial))
+            .into(),
+        None => explain(layout).1.map(|it| it.check(&layout)).into(),
+    }
 }
 
-/// Returns whether writes continue after the failure of any one site or host.
+impl Statement<Phase> for Trial {
+    fn is_true(self, phase: &Phase) -> bool {
+        let (world, votes) = (&phase.world, phase.votes());
+        let commits = !writers(world).is_empty();
+        world.failed().len() == 1
+            && match self {
+                Trial::Survived => commits,
+                Trial::Fatal => !commits,
+                Trial::Votes => commits == (votes.connected.len() >= votes.needed),
+            }
+    }
+}
+
+/// Returns whether writes continue after the failure of any one site, host or link.
 #[must_use]
 pub fn survives_any_failure(layout: Layout) -> bool {
     let world = layout.world();

@@ -18,12 +18,13 @@ pub fn check(vpn: SlowVpn, stage: Stage) -> Vec<Check> {
 
 impl Statement<(SlowVpn, Stage)> for Message {
     fn is_true(self, &(vpn, stage): &(SlowVpn, Stage)) -> bool {
-        use MemberStatus::{Down, Leader, Leaderless};
+        use MemberStatus::{Candidate, Down, Leader, Leaderless};
         use Message::*;
         let members = [0, 1].map(|it| vpn.status(MemberId::numbered(it), stage));
         let (latency, timeout) = (vpn.latency(), vpn.world().settings().timers.election);
         let is_elected = members == [Down, Leader] && latency == vpn.round_trip();
-        let is_leaderless = members == [Down, Leaderless] && timeout == Millis::secs(1);
+        let is_leaderless =
+            matches!(members, [Down, Leaderless | Candidate]) && timeout == Millis::secs(1);
         match self {
             Opening | Local | LocalReason => members[0] == Leader && latency == Millis::ZERO,
             Silence | Election => is_leaderless,
