@@ -175,6 +175,24 @@ test('a commit is slower across the VPN, and a cut link stops it', site, async f
   assert.notDeepEqual(await cues(figure, '.rejected'), []);
 });
 
+test('a write follows the wires to a site that is not a neighbor', site, async fixture => {
+  const figure = await openPaused(fixture, 'quorum');
+  await click(figure, 'label:has([data-value="three-sites"])');
+  const routes = await figure.evaluate(async figure => {
+    await new Promise(requestAnimationFrame);
+    const point = ({ translate }) => translate.split(' ').map(parseFloat);
+    const tokens = [...figure.querySelectorAll('.motion .data')];
+    return tokens.map(token => token.getAnimations()[0].effect.getKeyframes().map(point));
+  });
+  const isStraight = (from, to) => from.some((value, axis) => Math.abs(value - to[axis]) < 4);
+  assert.ok(routes.some(route => route.length > 4));
+  for (const route of routes)
+    assert.ok(
+      route.slice(1).every((to, index) => isStraight(route[index], to)),
+      `${route}`,
+    );
+});
+
 /** Runs in the page. Returns the members that a token passes over on its way between two others. */
 const membersPassed = async figure => {
   await new Promise(requestAnimationFrame);

@@ -37,7 +37,7 @@ texts! {
         Volumes: "PV", "PVs";
         Omitted: "省略", "omitted";
         NoClass: "クラスなし", "no class";
-        Unused: "なし", "none";
+        Unused: "使用しない", "not used";
         NewVolume: "新しい PV", "a new PV";
         Empty: "中身は空", "empty";
         Orders: "注文データ", "your orders";

@@ -29,7 +29,9 @@ pub(super) fn between(diagram: &Diagram, from: MemberId, to: MemberId) -> Vec<St
 /// sites if they have one.
 pub(super) fn toward(diagram: &Diagram, from: MemberId, to: MemberId) -> Vec<String> {
     let mut route = vec![chip(from), in_seat(from, "joint")];
-    route.extend(leg(diagram, from, to).map(|leg| format!("{leg} > i")));
+    if let Some(leg) = leg(diagram, from, to) {
+        route.extend(["first", "last"].map(|end| format!("{leg} > :{end}-child")));
+    }
     route
 }
 
