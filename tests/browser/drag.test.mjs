@@ -61,7 +61,7 @@ for (const [device, move] of Object.entries(devices)) {
       const figure = fixture.page.locator('[data-figure]');
       await drag(fixture, figure, '[data-member="m1"]', '[data-domain="host-5"]');
       await figure.locator('[aria-label="site-c"] [data-member="m1"]').waitFor();
-      await figure.getByText('No single failure stops writes').first().waitFor();
+      assert.equal(await figure.locator('.single-point').count(), 0);
     },
   );
 }
